@@ -16,6 +16,7 @@ class TcpProxy:
         self._sockets: set[socket.socket] = set()
         self._lost = threading.Event()
         self._losing: bytes | None = None
+        self._silences = 0
         self._closed = False
         threading.Thread(target=self._accept, daemon=True).start()
 
@@ -39,6 +40,10 @@ class TcpProxy:
         self._lost.clear()
         self._losing = words
         return self._lost
+
+    def fall_silent(self) -> None:
+        """To whoever is connected, as a machine that has lost its power. Who connects anew is answered."""
+        self._silences += 1
 
     def heal(self) -> None:
         self._losing = None
@@ -67,6 +72,11 @@ class TcpProxy:
             server = socket.create_connection(self._server)
             with self._lock:
                 self._sockets |= {client, server}
+            if self._lost.is_set():
+                # The others were cut while this one was being connected.
+                _end(client)
+                _end(server)
+                continue
             pair = _Pair(self, client, server)
             threading.Thread(target=pair.requests, daemon=True).start()
             threading.Thread(target=pair.answers, daemon=True).start()
@@ -77,6 +87,7 @@ class _Pair:
         self._proxy = proxy
         self._client = client
         self._server = server
+        self._silences = proxy._silences
         self._loses = False
 
     def requests(self) -> None:
@@ -93,7 +104,8 @@ class _Pair:
                 if self._loses and b"COMMIT\0" in data:
                     self._proxy._lose()
                     break
-                self._client.sendall(data)
+                if self._silences == self._proxy._silences:
+                    self._client.sendall(data)
         self._end()
 
     def _end(self) -> None:

@@ -3,6 +3,7 @@
 import itertools
 import time
 from concurrent.futures import Future
+from contextlib import closing
 from dataclasses import dataclass, replace
 from typing import Callable, Iterator
 from unittest.mock import Mock
@@ -154,6 +155,14 @@ def test_the_server_notices_soon_that_a_client_has_vanished(shard: DirectShard):
     with shard._pool.connection() as connection:
         session = [connection.execute("SELECT current_setting(%s)", [name]).fetchone()[0] for name in names]
     assert session == ["5", "1", "3", "10000"]
+
+
+def test_an_answer_that_keeps_coming_may_take_longer_than_a_silence(settings: Settings):
+    """As large values do on a slow line."""
+    with closing(DirectShard(replace(settings, socket_timeout=1), SHARD)) as shard:
+        with shard._pool.connection() as connection:
+            rows = connection.execute("SELECT repeat('x', 100000), pg_sleep(0.4) FROM generate_series(1, 5)").fetchall()
+    assert len(rows) == 5
 
 
 def test_a_row_remembers_its_last_four_operations_and_when_it_took_them(row: Row, shards: Shards):

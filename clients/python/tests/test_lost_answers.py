@@ -101,6 +101,19 @@ def test_a_write_that_is_never_answered_is_unknown_and_one_never_sent_is_refused
     assert map.get(key).value == "may be there"
 
 
+def test_of_all_connections_to_a_lost_primary_one_alone_is_waited_for(
+    open_resilient: Open, grid: GridUnderTest, proxy: TcpProxy, key: str
+):
+    hosts = {name: {"hosts": [address]} for name, address in grid.primary_addresses.items()}
+    hosts["shard-1"]["hosts"] = [proxy.address]
+    resilient = open_resilient(shards=hosts, connections={"socket-timeout": "1s"}, fallback={"direct-timeout": "3s"})
+    pool = resilient._fallbacks.shards["shard-1"]._pool
+    for connection in [pool.getconn() for _ in range(4)]:
+        pool.putconn(connection)
+    proxy.fall_silent()
+    assert resilient.map("kv").put_if_absent(key, "v") == Decision(True, None)
+
+
 def test_hosts_that_lead_to_another_shard_are_noticed(open_resilient: Open, grid: GridUnderTest, key: str, shards: Shards):
     one, two = grid.primary_addresses["shard-1"], grid.primary_addresses["shard-2"]
     map = open_resilient(

@@ -1,6 +1,7 @@
 """Each operation of the resilient map, in its blocking and in its asyncio form, in each value format."""
 
 import asyncio
+import multiprocessing
 from dataclasses import dataclass
 from typing import Any, Callable, Iterator
 
@@ -278,11 +279,31 @@ def test_a_client_without_the_serializer_is_told_so(grid, key: str, shards: Shar
 def test_a_closed_client_refuses(open_resilient: Open, key: str):
     resilient = open_resilient()
     resilient.close()
-    with pytest.raises(throughline.RefusedError) as refused:
-        resilient.map("kv").remove(key)
-    assert refused.value.code == "CLIENT_CLOSED"
-    with pytest.raises(throughline.ThroughlineError):
-        resilient.map("kv").put(key, "v")
+    map = resilient.map("kv")
+    for call in (lambda: map.remove(key), lambda: map.put(key, "v"), lambda: map.get(key)):
+        with pytest.raises(throughline.RefusedError) as refused:
+            call()
+        assert refused.value.code == "CLIENT_CLOSED"
+
+
+def test_a_process_that_was_forked_is_told_to_open_a_client_of_its_own(resilient: throughline.ResilientGrid, key: str):
+    """As servers do that load an application before they fork."""
+    said, say = multiprocessing.Pipe(duplex=False)
+
+    def get() -> None:
+        try:
+            resilient.map("kv").get(key)
+        except throughline.RefusedError as refused:
+            say.send(str(refused))
+
+    forked = multiprocessing.get_context("fork").Process(target=get)
+    forked.start()
+    try:
+        assert said.poll(10), "it waits"
+        assert "[REFUSED CLIENT_CLOSED]" in (refused := said.recv()) and "Open one in each process." in refused
+    finally:
+        forked.kill()
+        forked.join()
 
 
 def test_a_task_that_is_cancelled_stops_waiting_and_its_write_goes_on(

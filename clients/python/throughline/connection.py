@@ -30,6 +30,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     """
 
     server: Server
+    opened: float
     warned = False
 
     @classmethod
@@ -38,6 +39,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         try:
             connection = super().connect(conninfo, autocommit=True, prepare_threshold=None, **parameters)
             connection.server = server
+            connection.opened = time.monotonic()
             connection.add_notice_handler(connection._noticed)
             connection._verify()
         except psycopg.Error as failure:
@@ -114,7 +116,9 @@ def _bounded(gen: Generator[Any, Any, R], seconds: float) -> Generator[Any, Any,
         wanted = next(gen)
         while True:
             ready = yield wanted
-            if not ready and time.monotonic() > deadline:
+            if ready:
+                deadline = time.monotonic() + seconds
+            elif time.monotonic() > deadline:
                 raise SocketTimeout(f"no answer within {seconds:g} s (connections.socket-timeout)")
             wanted = gen.send(ready)
     except StopIteration as done:

@@ -58,8 +58,8 @@ class FailureKind(Enum):
 
 
 class RowLocked(Exception):
-    """A write has met a locked row, and others wait behind it. Nothing of it was stored: it is to be run again where it may
-    wait."""
+    """A write has met a locked row, or a read a locked table, and others wait behind it. Nothing of it was stored: it is to be
+    run again where it may wait."""
 
 
 # Of the time that an operation may take, a locked row is waited for so many times less long, as members do.
@@ -71,6 +71,7 @@ class Patience:
 
     Attributes:
         others_wait: behind it, so that it must not wait for a locked row.
+        met_lock_without_holder: it has met a lock whose holder was not to be found.
     """
 
     def __init__(self, operation: Operation, seconds: float):
@@ -80,6 +81,7 @@ class Patience:
         self._last: Optional[psycopg.Error] = None
         self._locked_since = 0.0
         self.others_wait = False
+        self.met_lock_without_holder = False
 
     def note(self, failure: Optional[psycopg.Error]) -> None:
         if isinstance(failure, psycopg.errors.LockNotAvailable) and not isinstance(self._last, type(failure)):

@@ -1,5 +1,6 @@
 """What the maps of one client share, and where each operation goes."""
 
+import os
 import time
 from dataclasses import dataclass
 from typing import List, Mapping, Optional
@@ -57,12 +58,22 @@ class Fallbacks:
         self.breakers = Breakers(time.monotonic)
         self.overlays: List[Overlay] = []
         self.timings = Timings()
+        self._process = os.getpid()
+        self._closed = False
 
     def route(self, verb: Verb, map: str, key: str) -> Route:
+        """Raises RefusedError where this client can do nothing any more."""
         partition = self._partitions.get_partition_id(key)
         shard = self._owners[partition]
+        operation = Operation(verb, map, key, partition, shard)
+        if self._closed:
+            raise operation.refused("CLIENT_CLOSED", "this client has been closed", "Open another.")
+        if os.getpid() != self._process:
+            # Without its threads it would wait for ever.
+            what = f"this client was opened by process {self._process}, from which this one was forked"
+            raise operation.refused("CLIENT_CLOSED", what, "Open one in each process.")
         return Route(
-            Operation(verb, map, key, partition, shard),
+            operation,
             self.shards[shard],
             self.lanes[shard],
             self.breakers,
@@ -72,6 +83,7 @@ class Fallbacks:
 
     def close(self) -> None:
         """What waits for the cache goes to its shard, and what is under way there ends first."""
+        self._closed = True
         self.timeouts.close()
         for lane in self.lanes.values():
             lane.close()

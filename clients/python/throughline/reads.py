@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import islice
 
 from throughline.failures import Patience
@@ -17,12 +17,14 @@ class Read:
 
     Attributes:
         found: takes the column, None where there is none, and for how many seconds the shard was asked.
+        held_up: those that have met a locked table in this one's turn, itself among them: its next turn is theirs.
     """
 
     key: str
     patience: Patience
     found: Callable[[Column | None, float], None]
     fail: Callable[[BaseException], None]
+    held_up: list[Read] = field(default_factory=list)
 
     def is_in_time(self) -> bool:
         """Fails where it is not."""
@@ -58,9 +60,9 @@ class WaitingReads:
             self._reads[read] = turn()
 
     def next_with(self, read: Read) -> list[Read]:
-        """Those that have waited longest, as long as this one waits too: so none is left without a turn."""
+        """This one, as long as it waits, and those that have waited longest."""
         with self._lock:
-            reads = list(islice(self._reads, self._batch_limit)) if read in self._reads else []
+            reads = list(islice({read: None, **self._reads}, self._batch_limit)) if read in self._reads else []
             for each in reads:
                 withdraw = self._reads.pop(each)
                 withdraw()

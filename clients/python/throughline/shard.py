@@ -63,6 +63,8 @@ class DirectShard:
             name=shard,
             open=True,
         )
+        # When one was lost last: connections from before may lead to the same lost primary, and be silent for as long.
+        self._answer_lost = 0.0
         self.standbys = Standbys(settings, shard)
         self._waiting = {name: WaitingReads(settings.read_batch_limit) for name in settings.maps}
 
@@ -107,22 +109,32 @@ class DirectShard:
         return self._waiting[map.name]
 
     def read(self, map: MapSettings, read: Read) -> None:
-        """Ends this one, which waits, and others with it; nothing where another's turn did so."""
+        """Ends this one, which waits, and others with it; nothing where another's turn did so.
+
+        Raises RowLocked if the table is locked: the next time they wait for it.
+        """
+        if read.held_up:
+            self._read(map, read.held_up, awaits_lock=True)
+            return
         waiting = self._waiting[map.name]
         with waiting.queries:
             reads = waiting.next_with(read)
-            while reads:
-                self._read(map, reads)
-                reads = waiting.next_with(read)
+            try:
+                self._read(map, reads, awaits_lock=False)
+            except RowLocked:
+                read.held_up = reads
+                raise
 
-    def _read(self, map: MapSettings, reads: List[Read]) -> None:
+    def _read(self, map: MapSettings, reads: List[Read], awaits_lock: bool) -> None:
         try:
-            self._try_to_read(map, reads)
+            self._try_to_read(map, reads, awaits_lock)
+        except RowLocked:
+            raise
         except BaseException as error:
             for read in reads:
                 read.fail(error)
 
-    def _try_to_read(self, map: MapSettings, batch: List[Read]) -> None:
+    def _try_to_read(self, map: MapSettings, batch: List[Read], awaits_lock: bool) -> None:
         stopwatch = Stopwatch()
         backoff = Backoff()
         reads = [read for read in batch if read.is_in_time()]
@@ -141,12 +153,16 @@ class DirectShard:
                         read.patience.note(failure)
                     if kind is FailureKind.ROW and len(reads) == 1:
                         raise reads[0].patience.refused_by_database(failure, may_be_stored=False) from failure
+                    # The table, as no read waits for a row.
+                    locked = isinstance(failure, psycopg.errors.LockNotAvailable)
+                    if locked and not awaits_lock:
+                        raise RowLocked from None
                 finally:
                     self._pool.putconn(connection)
-                if len(reads) > 1:
+                if len(reads) > 1 and not locked:
                     # One row may be at fault, and the others are not to share its lot.
                     for read in reads:
-                        self._read(map, [read])
+                        self._read(map, [read], awaits_lock)
                     return
                 backoff.pause()
             reads = [read for read in reads if read.is_in_time()]
@@ -165,11 +181,16 @@ class DirectShard:
 
     def _connection(self, *waiting: Patience) -> Optional[ShardConnection]:
         try:
-            return self._pool.getconn(_CONNECT_PATIENCE)
+            connection = self._pool.getconn(_CONNECT_PATIENCE)
         except PoolTimeout as failure:
             for patience in waiting:
                 patience.note(self._primary.failure or failure)
             return None
+        if connection.opened > self._answer_lost:
+            return connection
+        connection.close()
+        self._pool.putconn(connection)
+        return None
 
     def _send(
         self, connection: ShardConnection, write: DirectWrite, copies: Copies, patience: Patience
@@ -208,6 +229,9 @@ class DirectShard:
                 patience.note(failure)
                 connection.close()
                 return
+            if not holders.sessions and not patience.met_lock_without_holder:
+                patience.met_lock_without_holder = True  # whoever had it may have let go of it just now
+                return
             if not holders.is_commit:
                 raise patience.locked(holders, copies.may_arrive)
             patience.note(psycopg.errors.LockNotAvailable(holders.story))
@@ -215,6 +239,7 @@ class DirectShard:
     def _after(self, connection: ShardConnection, failure: psycopg.Error, kind: FailureKind) -> None:
         if kind is FailureKind.MAYBE_STORED:
             connection.close()
+            self._answer_lost = time.monotonic()
         else:
             connection.leave_if_read_only(failure)
             connection.roll_back()
