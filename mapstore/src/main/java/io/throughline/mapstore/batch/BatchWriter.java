@@ -208,7 +208,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
 
     private SendResult replied(List<PendingWrite> rows, WriterStamp stamp, BatchReply reply, long nanos)
             throws NotAllowedException {
-        if (reply.applied(stamp, onDegraded == OnDegraded.REFUSE)) {
+        if (reply.applied()) {
             locksElsewhere = 0;
             metrics.committed(rows.size(), nanos);
             spans.committed(rows, nanos);

@@ -182,6 +182,11 @@ final class LockedWrites implements AutoCloseable {
         PendingWrite write = locked.write;
         LockHolders holders =
                 new TableLocks(write.row().table()).holders(connection.jdbc(), write.key(), locked.waited());
+        if (holders.sessions().isEmpty()
+                && RowLocks.of(connection, List.of(write)).get(write) == Row.FREE) {
+            giveBack(write); // whoever had it has let go of it just now
+            return;
+        }
         if (holders.commit() && !locked.isAttempt()) {
             write.notStored(new SQLException(holders.story(), TableLocks.LOCKED));
             return;

@@ -16,6 +16,7 @@ final class DirectFailures {
     private final RowOperation operation;
     private final long timeoutMillis;
     private @Nullable SQLException last;
+    private boolean metLockWithoutHolder;
 
     DirectFailures(RowOperation operation, Duration timeout) {
         this.operation = operation;
@@ -30,6 +31,13 @@ final class DirectFailures {
     boolean metLock() {
         SQLException failure = last;
         return failure != null && TableLocks.LOCKED.equals(failure.getSQLState());
+    }
+
+    /** True once: a lock was met whose holder wasn't to be found. */
+    boolean firstWithoutHolder() {
+        boolean first = !metLockWithoutHolder;
+        metLockWithoutHolder = true;
+        return first;
     }
 
     ThroughlineException locked(LockHolders holders, Duration waited, boolean mayBeStored) {

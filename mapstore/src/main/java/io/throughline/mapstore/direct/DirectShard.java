@@ -152,6 +152,9 @@ final class DirectShard implements AutoCloseable {
         if (waited.compareTo(sending.timeout().dividedBy(LOCK_SHARE)) > 0) {
             LockHolders holders = new TableLocks(write.table())
                     .holders(connection.jdbc(), write.operation().key(), waited);
+            if (holders.sessions().isEmpty() && failures.firstWithoutHolder()) {
+                return; // whoever had it may have let go of it just now
+            }
             if (!holders.commit()) {
                 throw failures.locked(holders, waited, copies.mayArrive());
             }

@@ -16,12 +16,18 @@ final class ShardDataSource extends PGSimpleDataSource {
      * In a statement of its own, as a pooler in between refuses start parameters that it doesn't know. What is stricter stays, 0
      * stands for the system's own, and over a Unix socket nothing of it counts. A tcp_user_timeout is what ends a connection that
      * still has something to send. Warnings must arrive: one of them says that a commit is on the primary alone.
+     *
+     * <p>PostgreSQL would plan a look for {@code key = ANY (…)} anew each time, which takes longer than the look, as it expects more of
+     * a plan that knows the keys. A plan that stays is made while a table may still be small, and must not read it whole once it has grown.
+     * What can only be read whole then counts as dear enough to be compiled, but isn't.
      */
     private static final String SESSION = """
             SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
             FROM (VALUES ('tcp_keepalives_idle', 5), ('tcp_keepalives_interval', 1), ('tcp_keepalives_count', 5),
                          ('tcp_user_timeout', 10000)) AS session (name, own)
-            UNION ALL SELECT set_config('client_min_messages', 'warning', false)""";
+            UNION ALL SELECT set_config(name, own, false)
+            FROM (VALUES ('client_min_messages', 'warning'), ('plan_cache_mode', 'force_generic_plan'),
+                         ('enable_seqscan', 'off'), ('jit', 'off')) AS session (name, own)""";
 
     @Override
     public Connection getConnection(@Nullable String user, @Nullable String password) throws SQLException {

@@ -114,30 +114,28 @@ public final class WriteStatement {
     }
 
     private void bind(Parameters parameters, WriterStamp stamp) throws SQLException {
-        parameters.add(stamp.member());
+        parameters.add(stamp.epoch()).add(mustBeGuarded).add(stamp.member());
         for (Part part : parts) {
             List<RowWrite> rows = part.rows();
             switch (part.kind()) {
-                case DELETE -> {
-                    addGuard(parameters.addAll("text", keys(rows)), stamp);
-                    addGuard(parameters.addAll("text", keys(rows)), stamp);
-                }
+                case DELETE -> parameters.addAll("text", keys(rows)).addAll("text", keys(rows));
                 case ATTEMPT -> {
-                    addGuard(addAttempts(addRows(parameters, rows), rows).add(maxClockSkew.toMillis()), stamp);
+                    addAttempts(addRows(parameters, rows), rows).add(maxClockSkew.toMillis());
                     addAttempts(parameters.addAll("text", keys(rows)), rows);
                 }
-                case UPSERT ->
-                    addGuard(part.lone() ? addRow(parameters, rows.get(0)) : addRows(parameters, rows), stamp);
+                case UPSERT -> {
+                    if (part.lone()) {
+                        addRow(parameters, rows.get(0));
+                    } else {
+                        addRows(parameters, rows);
+                    }
+                }
             }
         }
     }
 
-    private void addGuard(Parameters parameters, WriterStamp stamp) throws SQLException {
-        parameters.add(stamp.member()).add(stamp.epoch()).add(mustBeGuarded);
-    }
-
-    private static Parameters addRow(Parameters parameters, RowWrite row) throws SQLException {
-        return parameters
+    private static void addRow(Parameters parameters, RowWrite row) throws SQLException {
+        parameters
                 .add(row.key())
                 .add((short) row.operation().partition())
                 .add(Objects.requireNonNull(row.value()).column());
@@ -205,11 +203,11 @@ public final class WriteStatement {
     private BatchReply reply(PreparedStatement statement) throws SQLException {
         statement.getMoreResults();
         WriterRow writer = WriterRow.MISSING;
-        boolean guarded = false;
+        boolean applied = false;
         try (ResultSet row = statement.getResultSet()) {
             if (row.next()) {
                 writer = new WriterRow(row.getLong(1), row.getBoolean(2));
-                guarded = row.getBoolean(3);
+                applied = row.getBoolean(3);
             }
         }
         Map<RowOperation, AttemptOutcome> notApplied = new HashMap<>();
@@ -226,7 +224,7 @@ public final class WriteStatement {
         try (ResultSet row = statement.getResultSet()) {
             row.next();
             return new BatchReply(
-                    writer, guarded, row.getBoolean(1), CancelledWait.warnedOf(statement), Map.copyOf(notApplied));
+                    writer, applied, row.getBoolean(1), CancelledWait.warnedOf(statement), Map.copyOf(notApplied));
         }
     }
 

@@ -18,19 +18,21 @@ final class WriterGuard {
             + " AND current_setting('max_wal_senders') <> '0'";
 
     /**
-     * Keeps its look at the replication for the parts: PostgreSQL takes up changed settings between the messages of one round
-     * trip, and the answer must be what the parts went by.
+     * Locks the writer's row, and keeps for the parts whether they may write: nothing can change that until the commit, and a setting
+     * is looked at more cheaply than the row. Nor may they look at the replication themselves: PostgreSQL takes up changed settings
+     * between the messages of one round trip, and the answer must be what the parts went by.
      *
      * <p>FOR SHARE: a fence, which is a plain update, waits for it. FOR KEY SHARE would not hold the fence
-     * back.
+     * back. Where this has waited for a fence, PostgreSQL works the columns out again, from the row as it is then.
+     *
+     * <p>Parameters: the writer's epoch, whether replication must be in force, and the writer.
      */
-    static final String LOCK = "SELECT epoch, fenced, set_config('throughline.replicated', (" + REPLICATED
-            + ")::text, true)::boolean FROM throughline.writer WHERE member = ? FOR SHARE";
+    static final String LOCK = "SELECT epoch, fenced, set_config('throughline.may_write',"
+            + " (epoch = ? AND NOT fenced AND (NOT ?::boolean OR (" + REPLICATED + ")))::text, true)::boolean"
+            + " FROM throughline.writer WHERE member = ? FOR SHARE";
 
-    /** Parameters: the writer, its epoch, and whether replication must be in force. */
-    static final String MAY_WRITE =
-            "EXISTS (SELECT FROM throughline.writer WHERE member = ? AND epoch = ? AND NOT fenced)"
-                    + " AND (NOT ?::boolean OR current_setting('throughline.replicated', true)::boolean)";
+    /** Empty where the writer has no row. */
+    static final String MAY_WRITE = "current_setting('throughline.may_write', true) = 'true'";
 
     /** After the commit: what was in force when it was released. */
     static final String AFTER = "SELECT " + REPLICATED;

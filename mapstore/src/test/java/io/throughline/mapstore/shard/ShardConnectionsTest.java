@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -68,6 +69,29 @@ class ShardConnectionsTest {
             assertThat(sessionOf(database)).isEqualTo("3 1 5 4000 warning");
         } finally {
             database.execute("shard-1", role + " RESET ALL");
+        }
+    }
+
+    /** Of a table that has next to nothing, PostgreSQL would rather read all; and the plan is still there when it has grown. */
+    @Test
+    void a_look_for_keys_is_planned_once_and_by_their_index(GridDatabase database) throws SQLException {
+        database.execute("shard-1", "CREATE TABLE small (key text PRIMARY KEY)");
+        database.execute("shard-1", "GRANT SELECT ON small TO throughline");
+        database.execute("shard-1", "INSERT INTO small VALUES ('a')");
+        database.execute("shard-1", "VACUUM ANALYZE small");
+        try (Connection connection =
+                connections(database).primaryOf(shard(database)).getConnection()) {
+            try (PreparedStatement look = connection.prepareStatement("SELECT key FROM small WHERE key = ANY (?)")) {
+                look.setArray(1, connection.createArrayOf("text", new String[] {"a"}));
+                for (int times = 0; times < 20; times++) {
+                    look.execute();
+                }
+            }
+            String looked = " FROM pg_prepared_statements WHERE statement LIKE '%FROM small%'";
+            assertThat(answer(connection, "SELECT custom_plans" + looked)).isEqualTo("0");
+            String name = answer(connection, "SELECT name" + looked);
+            assertThat(answer(connection, "EXPLAIN EXECUTE \"" + name + "\" ('{a}')"))
+                    .contains("Index");
         }
     }
 
@@ -130,8 +154,13 @@ class ShardConnectionsTest {
     }
 
     private static String answer(DataSource source, String query) throws SQLException {
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement();
+        try (Connection connection = source.getConnection()) {
+            return answer(connection, query);
+        }
+    }
+
+    private static String answer(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();
             return row.getString(1);

@@ -136,6 +136,11 @@ final class CheckCost {
             throws SQLException {
         boolean checked = variant != Variant.UPSERT_ALONE;
         int parameter = 1;
+        boolean guarded = variant == Variant.AND_REPLICATION_GUARDED;
+        if (guarded) {
+            statement.setLong(parameter++, 0);
+            statement.setBoolean(parameter++, true);
+        }
         if (checked) {
             statement.setObject(parameter++, MEMBER);
         }
@@ -144,12 +149,9 @@ final class CheckCost {
         statement.setArray(parameter++, connection.createArrayOf("text", keys));
         statement.setArray(parameter++, connection.createArrayOf("int2", partitions));
         statement.setArray(parameter++, connection.createArrayOf("text", values));
-        if (checked) {
+        if (checked && !guarded) {
             statement.setObject(parameter++, MEMBER);
-            statement.setLong(parameter++, 0);
-        }
-        if (variant == Variant.AND_REPLICATION_GUARDED) {
-            statement.setBoolean(parameter, true);
+            statement.setLong(parameter, 0);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
@@ -12,6 +13,7 @@ import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
+import io.throughline.mapstore.statement.BatchReply;
 import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.RowWrite;
 import io.throughline.mapstore.statement.WriteStatement;
@@ -30,8 +32,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -40,6 +44,7 @@ import org.postgresql.ds.PGSimpleDataSource;
  * waited for, rows change after the fence has returned within a few dozen rounds.
  */
 @ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FenceAgainstBatchTest {
 
     private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
@@ -48,7 +53,7 @@ class FenceAgainstBatchTest {
     private GridDatabase database;
     private PGSimpleDataSource primary;
 
-    @BeforeEach
+    @BeforeAll
     void migrate(GridDatabase gridDatabase) {
         database = gridDatabase;
         GridConfig config = database.config();
@@ -56,6 +61,11 @@ class FenceAgainstBatchTest {
         primary = new ShardConnections(
                         config.database().name(), config.database().credentials(), config.connections(), "test")
                 .primaryOf(config.shards().get(0));
+    }
+
+    @BeforeEach
+    void empty() {
+        database.execute("shard-1", "TRUNCATE kv.entries");
     }
 
     private static WriteStatement batch(String value) {
@@ -110,9 +120,32 @@ class FenceAgainstBatchTest {
     /** The number of the last batch that was applied, or -1. */
     private static int writeUntilRefused(Connection connection, WriterStamp stamp) throws SQLException {
         for (int number = 0; ; number++) {
-            if (!batch(stamp.member() + "/" + number).execute(connection, stamp).applied(stamp, true)) {
+            if (!batch(stamp.member() + "/" + number).execute(connection, stamp).applied()) {
                 return number - 1;
             }
+        }
+    }
+
+    /** The batch has read its writer's row before it waits for it, and must go by what the fence made of it. */
+    @Test
+    void a_batch_that_waited_for_a_fence_writes_nothing() throws Exception {
+        ExecutorService writer = Executors.newSingleThreadExecutor();
+        try (Connection batches = primary.getConnection();
+                Connection fence = primary.getConnection()) {
+            WriterStamp stamp = new WriterStamp(UUID.randomUUID(), 0);
+            WriterSql.register(batches, stamp.member(), "writer");
+            fence.setAutoCommit(false);
+            try (Statement update = fence.createStatement()) {
+                update.execute("UPDATE throughline.writer SET fenced = true WHERE member = '" + stamp.member() + "'");
+            }
+            Future<BatchReply> reply = writer.submit(() -> batch("late").execute(batches, stamp));
+            await().until(() -> database.sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+            fence.commit();
+            assertThat(reply.get(20, TimeUnit.SECONDS).applied()).isFalse();
+            assertThat(database.query("shard-1", "SELECT value FROM kv.entries"))
+                    .isEmpty();
+        } finally {
+            writer.shutdownNow();
         }
     }
 
@@ -122,11 +155,9 @@ class FenceAgainstBatchTest {
             WriterStamp before = new WriterStamp(UUID.randomUUID(), 0);
             WriterSql.register(connection, before.member(), "writer");
             WriterSql.raise(connection, before.member());
-            assertThat(batch("old").execute(connection, before).applied(before, true))
-                    .isFalse();
+            assertThat(batch("old").execute(connection, before).applied()).isFalse();
             WriterStamp after = new WriterStamp(before.member(), 1);
-            assertThat(batch("new").execute(connection, after).applied(after, true))
-                    .isTrue();
+            assertThat(batch("new").execute(connection, after).applied()).isTrue();
             assertThat(database.query("shard-1", "SELECT value FROM kv.entries"))
                     .containsOnly("new");
         }
@@ -136,8 +167,7 @@ class FenceAgainstBatchTest {
     void a_writer_without_a_row_writes_nothing() throws SQLException {
         try (Connection connection = primary.getConnection()) {
             WriterStamp unknown = new WriterStamp(UUID.randomUUID(), 0);
-            assertThat(batch("x").execute(connection, unknown).applied(unknown, true))
-                    .isFalse();
+            assertThat(batch("x").execute(connection, unknown).applied()).isFalse();
             assertThat(database.query("shard-1", "SELECT value FROM kv.entries"))
                     .isEmpty();
         }

@@ -78,7 +78,7 @@ class RowAgreementTest {
 
     private BatchReply run(List<RowWrite> writes) throws SQLException {
         BatchReply reply = WriteStatement.of(writes, true, SKEW).execute(shard.connection(), AgreementShard.STAMP);
-        assertThat(reply.applied(AgreementShard.STAMP, true)).isTrue();
+        assertThat(reply.applied()).isTrue();
         return reply;
     }
 

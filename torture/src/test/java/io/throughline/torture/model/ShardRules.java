@@ -2,10 +2,7 @@ package io.throughline.torture.model;
 
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.direct.SentCopies;
-import io.throughline.mapstore.statement.BatchReply;
 import io.throughline.mapstore.statement.DirectReply;
-import io.throughline.mapstore.writer.WriterRow;
-import io.throughline.mapstore.writer.WriterStamp;
 import io.throughline.torture.model.Client.Phase;
 import io.throughline.torture.model.Message.Batch;
 import io.throughline.torture.model.Message.Direct;
@@ -13,13 +10,10 @@ import io.throughline.torture.model.Scenario.Trait;
 import io.throughline.torture.model.Work.Answer;
 import io.throughline.torture.model.Work.Task;
 import java.time.Duration;
-import java.util.Map;
-import java.util.UUID;
 
 /** The shard: statements run in any order, each as one transaction. */
 final class ShardRules implements Rules {
 
-    private static final UUID MEMBER = new UUID(0, 0);
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(Setting.MAX_CLOCK_SKEW_MILLIS);
 
     private final Setting setting;
@@ -51,10 +45,9 @@ final class ShardRules implements Rules {
 
     private void locks(State state, Batch batch, Moves moves) {
         Writer writer = state.writers().get(batch.member());
-        WriterRow row = new WriterRow(writer.epoch(), writer.fenced());
         Operation operation = setting.operation(batch.operation());
         String name = Member.name(batch.member());
-        if (new BatchReply(row, true, true, false, Map.of()).applied(new WriterStamp(MEMBER, batch.epoch()), true)) {
+        if (!writer.fenced() && writer.epoch() == batch.epoch()) {
             Batch running =
                     new Batch(batch.operation(), batch.member(), batch.epoch(), batch.deadline(), true, batch.orphan());
             moves.add(

@@ -12,9 +12,7 @@ enum Sabotage {
     /** Members that were replaced write on. */
     WRITER_CHECK(
             Run.of("replace-writer").with(8, "java", "claim"),
-            Map.of(
-                    "member = ? AND epoch = ? AND NOT fenced", "member = ? AND (epoch = ? OR true)",
-                    "SELECT epoch, fenced, set_config", "SELECT epoch, false AS fenced, set_config")),
+            Map.of("epoch = ? AND NOT fenced", "(epoch = ? OR true)")),
 
     /** Attempts that their clients gave up on overwrite what came after. */
     ROW_GUARD(
