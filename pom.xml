@@ -72,7 +72,7 @@
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
     <surefire.jvm>${jvm.forkjoin} -Djava.net.preferIPv4Stack=true -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm>
-    <!-- Test classes beside each other, each JVM with shards of its own. -->
+    <!-- Test classes beside each other, each JVM with shards of its own: in most modules they wait more than they work. -->
     <tests.forks>1</tests.forks>
     <!-- Long tests of what goes wrong, or is replaced, while clients go on have the tag "faults" and run with -Pfaults, alone. -->
     <tests.only/>
@@ -213,7 +213,6 @@
             <hazelcast.logging.type>slf4j</hazelcast.logging.type>
             <!-- Our rules are about names of packages; else ArchUnit reads the JDK and every library that a class mentions. -->
             <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
-            <throughline.test.fork>${surefire.forkNumber}</throughline.test.fork>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -21,6 +21,13 @@
   <build>
     <finalName>bench</finalName>
     <plugins>
+      <!-- The members that tests start live for seconds, too: compiling well costs more than it brings. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables><JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS></environmentVariables>
+        </configuration>
+      </plugin>
       <!-- What ./grid runs: this jar and target/lib. Jars only, so that class data sharing can be used. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

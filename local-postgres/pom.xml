@@ -12,7 +12,7 @@
 
   <properties>
     <!-- These tests mostly wait, and have what they need in their own JVM. -->
-    <tests.forks>2</tests.forks>
+    <tests.forks>3</tests.forks>
   </properties>
 
   <dependencies>

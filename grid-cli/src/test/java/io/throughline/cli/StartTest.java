@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.cli.fixture.Grids;
+import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.LocalShards;
@@ -29,9 +30,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** One start in which much goes wrong: a port is taken, and a member ends before it joins, and is then taken for dead. */
+@ExtendWith(Grids.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StartTest {
@@ -43,7 +46,13 @@ class StartTest {
     private final List<String> steps = new CopyOnWriteArrayList<>();
     private final ServerSocket taken = takePort();
     private final ServerSocket takenLate = unbound();
-    private final LocalGrid grid = start();
+    private final Launcher launcher;
+    private final LocalGrid grid;
+
+    StartTest(Launcher launcher) {
+        this.launcher = launcher;
+        this.grid = start();
+    }
 
     private static ServerSocket takePort() {
         try {
@@ -90,6 +99,7 @@ class StartTest {
 
         @Override
         public void furnish(int number, MemberProcessBuilder member) {
+            launcher.hasten(member);
             if (number != 1) {
                 if (!begun) {
                     member.jvmOption("-XX:NoSuchOption");

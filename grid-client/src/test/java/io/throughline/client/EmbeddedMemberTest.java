@@ -11,6 +11,8 @@ import io.throughline.member.SharedGrid;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,11 +36,12 @@ class EmbeddedMemberTest {
             keys.forEach(key -> assertThat(grid.client().getMap("kv").get(key)).isEqualTo("v"));
 
             grid.member(1).pause();
-            keys.forEach(key -> kv.put(key, "w"));
-            keys.forEach(key -> assertThat(kv.get(key).value()).isEqualTo("w"));
+            Map<String, String> entries = keys.stream().collect(Collectors.toMap(key -> key, key -> "w"));
+            kv.putAll(entries);
+            kv.getAll(keys)
+                    .forEach((key, reading) -> assertThat(reading.value()).isEqualTo("w"));
             grid.restore();
-            keys.forEach(key -> assertThat(grid.sqlOf(key).one("SELECT value FROM kv.entries WHERE key = ?", key))
-                    .isEqualTo("w"));
+            assertThat(TestClient.rows(grid, keys)).isEqualTo(entries);
             assertThat(kv.remove(keys.get(0))).isEqualTo(ServedBy.SHARD);
             assertThat(grid.client().getMap("kv").get(keys.get(0))).isNull();
         } finally {

@@ -20,14 +20,15 @@ class LockedRowTest {
 
     private static final String SHARD = "shard-1";
 
-    /** On two busy cores. A lane whose every thread waits for the row takes five seconds. */
+    /** On two busy cores. A lane whose every thread waits for the row takes three seconds. */
     private static final Duration SOON = Duration.ofSeconds(2);
 
     @Test
     void a_locked_row_holds_up_no_other_keys_direct_write_and_its_own_says_who_has_locked_it(SharedGrid grid)
             throws Exception {
         String key = grid.freshKeysOn(SHARD, 1).get(0);
-        try (TestClient client = TestClient.of(grid, "").warmUp(grid);
+        try (TestClient client =
+                        TestClient.of(grid, "fallback: {direct-timeout: 9s}\n").warmUp(grid);
                 Connection psql =
                         grid.shards().connect(grid.shards().shard(SHARD).primary());
                 Statement statement = psql.createStatement()) {

@@ -1,6 +1,5 @@
 package io.throughline.client;
 
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -20,7 +19,6 @@ import io.throughline.member.SharedGrid;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -94,20 +92,6 @@ class LostUpdateTest {
         return values.isEmpty() || values.get(0).equals("null") ? null : values.get(0);
     }
 
-    /** Of those that have one. */
-    private Map<String, String> values(Set<String> keys) {
-        Map<String, String> values = new HashMap<>();
-        for (String shard : List.of("shard-1", "shard-2")) {
-            grid.sql(shard)
-                    .<String>column(
-                            "SELECT key || '=' || value FROM kv.entries WHERE key = ANY (?) AND value IS NOT NULL",
-                            (Object) keys.toArray(String[]::new))
-                    .forEach(
-                            row -> values.put(row.substring(0, row.indexOf('=')), row.substring(row.indexOf('=') + 1)));
-        }
-        return values;
-    }
-
     @Test
     void the_map_gives_up_an_attempt_and_what_another_client_put_since_stays() {
         try (TestClient client = TestClient.of(grid).warmUp(grid)) {
@@ -154,7 +138,8 @@ class LostUpdateTest {
         } finally {
             clients.shutdownNow();
         }
-        Map<String, String> rows = values(all.stream().map(each -> each.key).collect(toSet()));
+        Map<String, String> rows =
+                TestClient.rows(grid, all.stream().map(each -> each.key).toList());
         all.forEach(each -> assertThat(rows.get(each.key)).as(each.story).isEqualTo(each.expected));
         // Both ways: let through before the fallback, and after it.
         assertThat(all.stream().filter(each -> each.landed).count())

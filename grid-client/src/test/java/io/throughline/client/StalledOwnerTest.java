@@ -29,7 +29,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class StalledOwnerTest {
 
     private static final Duration CACHE_TIMEOUT = Duration.ofMillis(250);
-    private static final Duration STALL = Duration.ofSeconds(10);
+
+    /** So long that what the member holds has expired when it wakes. */
+    private static final Duration STALL = Duration.ofSeconds(7);
+
     private static final int PUTS_A_SECOND = 500;
     private static final int KEYS = 200;
 
@@ -124,9 +127,10 @@ class StalledOwnerTest {
             await().atMost(STALL.plusSeconds(5)).until(() -> System.nanoTime() > until);
             grid.restore(); // wakes it, and starts it again where it has been fenced
             writers.stop();
-            System.out.println("stalled for 10 s at " + PUTS_A_SECOND + " puts/s: " + writers.written()
-                    + " puts, slowest " + writers.slowestMillis() + " ms, failed "
-                    + writers.failures().size());
+            System.out.println(
+                    "stalled for " + STALL.toSeconds() + " s at " + PUTS_A_SECOND + " puts/s: " + writers.written()
+                            + " puts, slowest " + writers.slowestMillis() + " ms, failed "
+                            + writers.failures().size());
             assertThat(writers.failures()).isEmpty();
             assertThat(writers.readsThatWentBack()).isEmpty();
             // What the generator could not start in time, as a put on the same key was under way.
@@ -136,10 +140,7 @@ class StalledOwnerTest {
     }
 
     private void assertNothingWentBack(Map<String, String> last) {
-        Map<String, Object> rows = new TreeMap<>();
-        last.keySet()
-                .forEach(key -> rows.put(key, grid.sqlOf(key).one("SELECT value FROM kv.entries WHERE key = ?", key)));
-        assertThat(rows).isEqualTo(new TreeMap<>(last));
+        assertThat(new TreeMap<>(TestClient.rows(grid, last.keySet()))).isEqualTo(new TreeMap<>(last));
         IMap<String, String> plain = grid.client().getMap("kv");
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() ->

@@ -10,6 +10,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** An application of its own: a Hazelcast client and the resilient maps over it. */
@@ -43,6 +47,20 @@ final class TestClient implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The values that the shards have for these keys, where there is one. */
+    static Map<String, String> rows(SharedGrid grid, Collection<String> keys) {
+        Map<String, String> values = new HashMap<>();
+        for (String shard : List.of("shard-1", "shard-2")) {
+            grid.sql(shard)
+                    .<String>column(
+                            "SELECT key || '=' || value FROM kv.entries WHERE key = ANY (?) AND value IS NOT NULL",
+                            (Object) keys.toArray(String[]::new))
+                    .forEach(
+                            row -> values.put(row.substring(0, row.indexOf('=')), row.substring(row.indexOf('=') + 1)));
+        }
+        return values;
     }
 
     /** The first operations of a new client take longer than its cache-timeout on a busy machine. */

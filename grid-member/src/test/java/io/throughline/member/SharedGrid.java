@@ -107,6 +107,7 @@ public final class SharedGrid implements AutoCloseable {
                 started.add(0, members.get(number - 1));
                 if (number == 1) {
                     members.get(0).awaitJoined(READY_WITHIN);
+                    MemberClasses.archive(members.get(0));
                     folder.endMigrations(folder.configDirectory());
                 }
             }

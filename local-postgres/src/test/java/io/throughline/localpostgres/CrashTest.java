@@ -175,7 +175,7 @@ class CrashTest {
         long before = ids.toFile().length();
         try (StarterJvm jvm = new StarterJvm(grid, ids, "promote-again-and-again", "")) {
             await().atMost(Duration.ofMinutes(1)).until(() -> ids.toFile().length() > before);
-            long moment = System.nanoTime() + random.nextInt(3_000) * 1_000_000L;
+            long moment = System.nanoTime() + random.nextInt(1_000) * 1_000_000L;
             await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).until(() -> System.nanoTime() > moment);
             jvm.kill();
         }

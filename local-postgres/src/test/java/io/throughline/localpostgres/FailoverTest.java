@@ -25,6 +25,10 @@ class FailoverTest {
     private static final String SHARD = "shard-1";
     private static final Duration LONG = Duration.ofSeconds(40);
 
+    /** A hanging primary is replaced after four seconds, and not seven. */
+    private static final WatchConfig SOONER =
+            new WatchConfig(Duration.ofMillis(300), Duration.ofSeconds(1), 3, Duration.ofSeconds(10));
+
     @Test
     void a_killed_primary_is_replaced_without_the_loss_of_an_acknowledged_row(LocalShards shards) throws SQLException {
         replacesThePrimary(shards, "killed", shards::kill);
@@ -38,7 +42,7 @@ class FailoverTest {
     private static void replacesThePrimary(LocalShards shards, String table, Consumer<Node> fault) throws SQLException {
         Rows rows = new Rows(shards, SHARD, table);
         Node old = shards.shard(SHARD).primary();
-        try (FailoverWatch watch = shards.watch();
+        try (FailoverWatch watch = shards.watch(SOONER);
                 Writers writers = new Writers(rows, 8)) {
             assertThat(watch).isNotNull();
             await().atMost(LONG).until(() -> writers.count() > 1000);

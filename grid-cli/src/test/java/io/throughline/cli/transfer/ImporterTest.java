@@ -95,11 +95,11 @@ class ImporterTest {
 
     @Test
     void what_the_grid_can_not_take_now_is_tried_again() throws IOException {
-        AtomicInteger calls = new AtomicInteger();
-        Sink grumpy = (key, value) -> switch (calls.incrementAndGet() % 3) {
-            case 0 -> storeLater(key, value);
+        Map<String, Integer> calls = new ConcurrentHashMap<>();
+        Sink grumpy = (key, value) -> switch (calls.merge(key, 1, Integer::sum)) {
             case 1 -> CompletableFuture.failedFuture(new HazelcastException("[REFUSED OVERLOADED] …"));
-            default -> throw new HazelcastException("[UNKNOWN WRITE_TIMEOUT] …");
+            case 2 -> throw new HazelcastException("[UNKNOWN WRITE_TIMEOUT] …");
+            default -> storeLater(key, value);
         };
         try (Importer importer = importer(grumpy, false, Duration.ofSeconds(30))) {
             assertThat(importer.run(lines(entries(20, 20)), () -> {})).isEmpty();

@@ -24,8 +24,12 @@ class ExpiryTest {
         this.key = grid.freshKey();
     }
 
+    /** A TTL of 0 is the map's own. */
     @Test
-    void after_the_ttl_a_get_refills() {
+    void after_the_ttl_a_get_refills_also_where_0_was_given() {
+        String given0 = grid.freshKey();
+        kv.set(given0, "put", 0, TimeUnit.SECONDS);
+        rows.overwrite("kv", given0, "changed by SQL");
         kv.set(key, "put");
         long written = System.nanoTime();
         rows.overwrite("kv", key, "changed by SQL");
@@ -43,6 +47,8 @@ class ExpiryTest {
         assertThat(kv.getEntryView(key).getTtl())
                 .as("what was refilled expires as well")
                 .isEqualTo(Memory.TTL.toMillis());
+        Memory.awaitGone(kv, given0);
+        assertThat(kv.get(given0)).isEqualTo("changed by SQL");
     }
 
     private Traffic trafficOfAGet(String expected) {
@@ -56,15 +62,6 @@ class ExpiryTest {
         Memory.awaitGone(kv, key);
         rows.assertRow("kv", key, "short");
         assertThat(kv.get(key)).isEqualTo("short");
-    }
-
-    @Test
-    void a_ttl_of_0_is_the_maps_own() {
-        kv.set(key, "put", 0, TimeUnit.SECONDS);
-        rows.overwrite("kv", key, "changed by SQL");
-
-        Memory.awaitGone(kv, key);
-        assertThat(kv.get(key)).isEqualTo("changed by SQL");
     }
 
     @Test

@@ -28,11 +28,11 @@ class LoginTest {
             long begun = System.nanoTime();
 
             assertThatThrownBy(() -> new Login(secrets)
-                            .connect(silent.getLocalPort(), "postgres", Duration.ofSeconds(7))
+                            .connect(silent.getLocalPort(), "postgres", Duration.ofSeconds(6))
                             .close())
                     .isInstanceOf(SQLException.class);
 
-            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(6_900));
+            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(5_900));
         }
     }
 }

@@ -36,7 +36,7 @@ class LockedRowTest {
     private static final String SHARD = "shard-1";
 
     /** Of write.timeout, a third. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /** On two busy cores; without the mechanism it is many seconds. */
     private static final Duration SOON = Duration.ofSeconds(2);
@@ -49,7 +49,7 @@ class LockedRowTest {
 
     @BeforeAll
     void start(GridDatabase database) {
-        grid = EmbeddedGrid.start(database, 1);
+        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {timeout: " + 3 * PATIENCE.toSeconds() + "s}\n");
         client = grid.newClient();
         kv = client.getMap("kv");
     }

@@ -288,8 +288,9 @@ class DirectShardTest {
                             .isEmpty());
             DirectWrite write = write(Kind.PUT, "kv", "paused", "second", null);
             CompletableFuture<DirectOutcome> second =
-                    CompletableFuture.supplyAsync(() -> shard.write(write, null, new Sending(Duration.ofSeconds(12))));
-            await().during(Duration.ofSeconds(5)).until(() -> !second.isDone());
+                    CompletableFuture.supplyAsync(() -> shard.write(write, null, new Sending(Duration.ofSeconds(9))));
+            // For longer than a third of its time, after which another's lock is no longer waited for.
+            await().during(Duration.ofMillis(3_500)).until(() -> !second.isDone());
             standbys.forEach(database.shards()::resume);
             assertThat(first.join()).isEqualTo(DirectOutcome.APPLIED);
             assertThat(second.join()).isEqualTo(DirectOutcome.APPLIED);

@@ -3,7 +3,9 @@ package io.throughline.mapstore.hazelcast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MapOperationProvider;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -16,7 +18,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -24,20 +29,47 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * are never answered where a run's handler stays on the operation; both puts at the shard are stored twice where the second run isn't called off.
  */
 @ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConcurrentRetriesTest {
 
     private static final String SHARD = "shard-1";
 
+    private GridDatabase database;
+    private EmbeddedGrid grid;
+    private HazelcastInstance owner;
+    private IMap<String, String> kv;
+    private RowHistory history;
+
+    @BeforeAll
+    void start(GridDatabase gridDatabase) {
+        database = gridDatabase;
+        grid = EmbeddedGrid.start(database, 1);
+        owner = grid.member(0);
+        kv = grid.kv();
+        history = RowHistory.keep(database, SHARD);
+    }
+
+    @AfterAll
+    void end() {
+        grid.close();
+    }
+
+    /** A key with a value. */
+    private String key(String name, String value) {
+        String key = grid.keysOn(owner, SHARD, name + "-", 1).get(0);
+        kv.set(key, value);
+        return key;
+    }
+
     @Test
-    void a_put_that_is_run_again_while_it_is_stored_is_stored_once_and_answered(GridDatabase database)
-            throws Exception {
-        assertStoredOnce(database, TwoRuns::begin, put -> {});
+    void a_put_that_is_run_again_while_it_is_stored_is_stored_once_and_answered() throws Exception {
+        assertStoredOnce(key("run-again", "before"), TwoRuns::begin, put -> {});
     }
 
     /** Its response handler is a new one then, which knows nothing of the first run. */
     @Test
-    void a_put_that_is_begun_again_when_it_is_at_the_shard_is_stored_once(GridDatabase database) throws Exception {
-        assertStoredOnce(database, TwoRuns::beginFirst, TwoRuns::beginSecond);
+    void a_put_that_is_begun_again_when_it_is_at_the_shard_is_stored_once() throws Exception {
+        assertStoredOnce(key("begun-again", "before"), TwoRuns::beginFirst, TwoRuns::beginSecond);
     }
 
     private interface Begin {
@@ -49,88 +81,71 @@ class ConcurrentRetriesTest {
         void with(TwoRuns put) throws ReflectiveOperationException, InterruptedException;
     }
 
-    private static void assertStoredOnce(GridDatabase database, Begin begin, AtTheShard then) throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            String key = grid.keyOn(grid.member(0), SHARD);
-            grid.kv().set(key, "before");
-            RowHistory history = RowHistory.keep(database, SHARD);
-            TwoRuns put = new TwoRuns(grid.member(0), key);
-            try (HeldRow held = HeldRow.of(database, SHARD, key)) {
-                CompletableFuture<Object> answer = begin.of(
-                        put,
-                        (operations, data) -> operations.createSetOperation("kv", data, put.data("twice"), -1, -1));
-                await().atMost(Duration.ofMinutes(1)).until(() -> waitingBackends(database) == 1);
-                then.with(put);
-                held.letGo();
-                answer.get(20, TimeUnit.SECONDS);
-            }
-
-            grid.kv().setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
-            assertThat(history.valuesOf(key)).containsExactly("twice", "after");
-            assertThat(grid.kv().get(key)).isEqualTo("after");
+    private void assertStoredOnce(String key, Begin begin, AtTheShard then) throws Exception {
+        TwoRuns put = new TwoRuns(owner, key);
+        try (HeldRow held = HeldRow.of(database, SHARD, key)) {
+            CompletableFuture<Object> answer = begin.of(
+                    put, (operations, data) -> operations.createSetOperation("kv", data, put.data("twice"), -1, -1));
+            await().atMost(Duration.ofMinutes(1)).until(() -> waitingBackends() == 1);
+            then.with(put);
+            held.letGo();
+            answer.get(20, TimeUnit.SECONDS);
         }
+
+        kv.setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
+        assertThat(history.valuesOf(key)).containsExactly("before", "twice", "after");
+        assertThat(kv.get(key)).isEqualTo("after");
     }
 
-    private static int waitingBackends(GridDatabase database) {
+    private int waitingBackends() {
         return database.query(SHARD, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
                 .size();
     }
 
     @Test
-    void a_get_that_is_run_again_while_it_is_loaded_is_answered(GridDatabase database) throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            String key = grid.keyOn(grid.member(0), SHARD);
-            grid.kv().set(key, "v");
-            grid.kv().evict(key);
+    void a_get_that_is_run_again_while_it_is_loaded_is_answered() throws Exception {
+        String key = key("loaded", "v");
+        kv.evict(key);
 
-            TwoRuns get = new TwoRuns(grid.member(0), key);
-            Object found = get.begin((operations, data) -> operations.createGetOperation("kv", data))
-                    .get(20, TimeUnit.SECONDS);
+        TwoRuns get = new TwoRuns(owner, key);
+        Object found = get.begin((operations, data) -> operations.createGetOperation("kv", data))
+                .get(20, TimeUnit.SECONDS);
 
-            assertThat(get.object(found)).isEqualTo("v");
-            assertThat(grid.kv().get(key)).isEqualTo("v");
-        }
+        assertThat(get.object(found)).isEqualTo("v");
+        assertThat(kv.get(key)).isEqualTo("v");
     }
 
     /** The first run, which has loaded what it is about to replace, must not be taken for a second one. */
     @Test
-    void a_put_that_loads_first_and_is_run_again_in_a_busy_partition_is_answered(GridDatabase database)
-            throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            String key = grid.keyOn(grid.member(0), SHARD);
-            grid.kv().set(key, "before");
-            grid.kv().evict(key);
-            RowHistory history = RowHistory.keep(database, SHARD);
+    void a_put_that_loads_first_and_is_run_again_in_a_busy_partition_is_answered() throws Exception {
+        String key = key("loads-first", "before");
+        kv.evict(key);
 
-            TwoRuns put = new TwoRuns(grid.member(0), key);
-            String neighbour = put.neighbour(grid.member(0));
-            Object old = put.begin(
-                            (operations, data) -> operations.createPutOperation("kv", data, put.data("twice"), -1, -1),
-                            () -> grid.kv().setAsync(neighbour, "v"))
-                    .get(20, TimeUnit.SECONDS);
+        TwoRuns put = new TwoRuns(owner, key);
+        String neighbour = put.neighbour(owner);
+        Object old = put.begin(
+                        (operations, data) -> operations.createPutOperation("kv", data, put.data("twice"), -1, -1),
+                        () -> kv.setAsync(neighbour, "v"))
+                .get(20, TimeUnit.SECONDS);
 
-            assertThat(put.object(old)).isEqualTo("before");
-            grid.kv().setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
-            assertThat(history.valuesOf(key)).containsExactly("twice", "after");
-        }
+        assertThat(put.object(old)).isEqualTo("before");
+        kv.setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
+        assertThat(history.valuesOf(key)).containsExactly("before", "twice", "after");
     }
 
     /** What waits behind the first run keeps the second one from beginning, but not from changing who is answered. */
     @Test
-    void a_get_that_is_run_again_in_a_busy_partition_is_answered(GridDatabase database) throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
-            String key = grid.keyOn(grid.member(0), SHARD);
-            grid.kv().set(key, "v");
-            grid.kv().evict(key);
+    void a_get_that_is_run_again_in_a_busy_partition_is_answered() throws Exception {
+        String key = key("busy", "v");
+        kv.evict(key);
 
-            TwoRuns get = new TwoRuns(grid.member(0), key);
-            String neighbour = get.neighbour(grid.member(0));
-            Object found = get.begin(
-                            (operations, data) -> operations.createGetOperation("kv", data),
-                            () -> grid.kv().setAsync(neighbour, "v"))
-                    .get(20, TimeUnit.SECONDS);
+        TwoRuns get = new TwoRuns(owner, key);
+        String neighbour = get.neighbour(owner);
+        Object found = get.begin(
+                        (operations, data) -> operations.createGetOperation("kv", data),
+                        () -> kv.setAsync(neighbour, "v"))
+                .get(20, TimeUnit.SECONDS);
 
-            assertThat(get.object(found)).isEqualTo("v");
-        }
+        assertThat(get.object(found)).isEqualTo("v");
     }
 }

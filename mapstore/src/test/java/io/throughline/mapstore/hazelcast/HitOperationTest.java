@@ -14,13 +14,16 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Gets while a store of their partition waits at the shard. Hazelcast's own would all wait with it. */
 @ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HitOperationTest {
 
     private static final String SHARD = "shard-1";
@@ -32,7 +35,7 @@ class HitOperationTest {
     private String stored;
     private String other;
 
-    @BeforeEach
+    @BeforeAll
     void start(GridDatabase gridDatabase) {
         database = gridDatabase;
         grid = EmbeddedGrid.start(database, 1);
@@ -44,6 +47,10 @@ class HitOperationTest {
                 .filter(key -> partitionOf(key) == partitionOf(stored))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @BeforeEach
+    void put() {
         kv.set(stored, "before");
         kv.set(other, "before", 60, TimeUnit.SECONDS); // in five it may have expired: then it is no hit
     }
@@ -52,7 +59,7 @@ class HitOperationTest {
         return grid.member(0).getPartitionService().getPartition(key).getPartitionId();
     }
 
-    @AfterEach
+    @AfterAll
     void end() {
         client.shutdown();
         grid.close();

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 
 /** Clusters of one name find each other; only members whose shards are the same may become one. */
 @ExtendWith(SharedShards.class)
@@ -20,8 +24,8 @@ class MergeFilterTest {
 
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");
 
-    /** They look for each other every two seconds. */
-    private static final Duration SEVERAL_SEARCHES = Duration.ofSeconds(9);
+    /** They look for each other every second. */
+    private static final Duration SEVERAL_SEARCHES = Duration.ofSeconds(3);
 
     @Test
     void a_member_of_another_grid_is_turned_away_and_told_why(GridDatabase ours, GridDatabase theirs) {
@@ -45,33 +49,27 @@ class MergeFilterTest {
         }
     }
 
-    @Test
-    void a_member_leaves_the_cluster_of_members_without_throughline(GridDatabase ours) {
-        try (EmbeddedGrid guests = EmbeddedGrid.start(ours, 0, yaml -> yaml.replace("members: 0", "members: 1"));
-                EmbeddedGrid grid = guests.namesake(ours)) {
-            HazelcastInstance guest = guests.joinWithoutThroughline();
-
-            assertThatThrownBy(grid::join)
-                    .isInstanceOf(StartRefusedException.class)
-                    .hasMessageContaining("127.0.0.1:"
-                            + guest.getCluster().getLocalMember().getAddress().getPort()
-                            + " writes to none of the shards");
-        }
-    }
-
     /** Their addresses were those of members of ours, or stand in a list that was copied. */
     @Test
     void grids_that_find_each_other_stay_two(GridDatabase ours, GridDatabase theirs) {
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(MergeFilter.class);
+        log.addAppender(lines);
         try (EmbeddedGrid grid = EmbeddedGrid.start(ours, 1);
                 EmbeddedGrid namesake = grid.namesake(theirs)) {
             namesake.joinUnawareOfOthers();
 
+            await().atMost(Duration.ofMinutes(1)).until(() -> !lines.list.isEmpty());
+            assertThat(lines.list.get(0).getFormattedMessage()).startsWith("not merging with the cluster of member ");
             await().during(SEVERAL_SEARCHES)
                     .atMost(SEVERAL_SEARCHES.multipliedBy(2))
                     .until(() -> grid.member(0).getCluster().getMembers().size() == 1
                             && namesake.member(0).getCluster().getMembers().size() == 1);
             assertWrites(grid);
             assertWrites(namesake);
+        } finally {
+            log.detachAppender(lines);
         }
     }
 

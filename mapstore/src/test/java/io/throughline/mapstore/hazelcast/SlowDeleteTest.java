@@ -51,15 +51,21 @@ class SlowDeleteTest {
     @Test
     void a_delete_whose_entry_expires_meanwhile_succeeds(GridDatabase database) throws Exception {
         ExecutorService callers = Executors.newCachedThreadPool();
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {timeout: 60s}\n")) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(
+                database,
+                1,
+                yaml -> yaml + "write: {timeout: 60s}\n",
+                config -> config.setProperty("hazelcast.internal.map.expiration.task.period.seconds", "1"))) {
             HazelcastInstance client = grid.newClient();
             IMap<String, String> kv = client.getMap("kv");
             List<String> keys = grid.keysOn(grid.member(0), SHARD, "slow-", DELETES.size());
             List<HeldRow> held = new ArrayList<>();
             for (String key : keys) {
-                kv.set(key, "value", 10, TimeUnit.SECONDS); // time enough to begin them all
+                kv.set(key, "value");
                 held.add(HeldRow.of(database, SHARD, key));
             }
+            // In memory alone, as the rows are held; time enough to begin them all.
+            keys.forEach(key -> kv.putTransient(key, "value", 6, TimeUnit.SECONDS));
             List<CompletableFuture<String>> deletes = new ArrayList<>();
             for (int number = 0; number < keys.size(); number++) {
                 Delete delete = DELETES.get(number);

@@ -77,7 +77,7 @@ class TlsTest {
                         "-alias",
                         name,
                         "-keyalg",
-                        "RSA",
+                        "EC",
                         "-dname",
                         "CN=" + name,
                         "-ext",

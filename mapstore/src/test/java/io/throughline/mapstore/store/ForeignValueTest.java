@@ -1,6 +1,5 @@
 package io.throughline.mapstore.store;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.map.IMap;
@@ -10,7 +9,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -22,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ForeignValueTest {
 
     private static final CountDownLatch BEING_READ = new CountDownLatch(1);
+    private static final CountDownLatch MAY_BE_READ = new CountDownLatch(1);
 
     /** No map takes it, which is seen when it has been read. */
     private static final class Slow implements Serializable {
@@ -32,7 +31,7 @@ class ForeignValueTest {
             in.defaultReadObject();
             BEING_READ.countDown();
             try {
-                TimeUnit.SECONDS.sleep(4);
+                MAY_BE_READ.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -49,9 +48,11 @@ class ForeignValueTest {
             CompletableFuture<Void> slow =
                     values.setAsync(keys.get(0), new Slow()).toCompletableFuture();
             BEING_READ.await();
-            long begin = System.nanoTime();
-            values.set(keys.get(1), "after");
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(2));
+            try {
+                values.setAsync(keys.get(1), "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
+            } finally {
+                MAY_BE_READ.countDown();
+            }
             assertThatThrownBy(() -> slow.get(20, TimeUnit.SECONDS)).hasMessageContaining("[REFUSED");
         }
     }

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * these puts is acknowledged while its row is on the primary alone.
  */
 @ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RpoGuardTest {
 
     private GridDatabase database;
@@ -35,19 +37,29 @@ class RpoGuardTest {
     private String quorum;
     private String key;
 
-    @BeforeEach
-    void start(GridDatabase gridDatabase, TestInfo test) {
-        String onDegraded = test.getTags().contains("warn") ? "warn" : "refuse";
+    @BeforeAll
+    void start(GridDatabase gridDatabase) {
         database = gridDatabase;
         quorum = database.query("shard-1", "SHOW synchronous_standby_names").get(0);
-        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {on-degraded: " + onDegraded + "}\n");
+        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {on-degraded: refuse}\n");
         key = grid.keyOn(grid.member(0), "shard-1");
+    }
+
+    @BeforeEach
+    void put() {
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .untilAsserted(() -> grid.kv().set(key, "before"));
     }
 
     @AfterEach
     void restore() {
         standbys().forEach(database.shards()::resume);
         standbyNames(quorum);
+    }
+
+    @AfterAll
+    void stop() {
         grid.close();
     }
 
@@ -76,7 +88,6 @@ class RpoGuardTest {
 
     @Test
     void while_replication_is_off_a_put_is_refused_and_reads_go_on() {
-        grid.kv().set(key, "before");
         standbyNames("");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThatThrownBy(() -> grid.kv().set(key, "during"))
@@ -95,7 +106,6 @@ class RpoGuardTest {
 
     @Test
     void a_commit_released_by_emptying_the_standby_names_is_not_acknowledged() {
-        grid.kv().set(key, "before");
         CompletableFuture<Void> put = putThatWaitsForStandbys("during");
         standbyNames("");
         assertUnknown(() -> put.get(10, TimeUnit.SECONDS));
@@ -109,7 +119,6 @@ class RpoGuardTest {
 
     @Test
     void a_commit_whose_wait_was_cancelled_is_not_acknowledged() {
-        grid.kv().set(key, "before");
         CompletableFuture<Void> put = putThatWaitsForStandbys("during");
         database.query("shard-1", "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
         assertUnknown(() -> put.get(10, TimeUnit.SECONDS));
@@ -130,7 +139,6 @@ class RpoGuardTest {
     @ParameterizedTest
     @ValueSource(strings = {"local", "remote_write"})
     void synchronous_commit_lowered_for_the_role_is_noticed(String lowered) {
-        grid.kv().set(key, "before");
         String inDatabase = "ALTER ROLE throughline IN DATABASE " + database.name();
         database.execute("shard-1", inDatabase + " SET synchronous_commit = " + lowered);
         endSessions();
@@ -158,6 +166,7 @@ class RpoGuardTest {
                 CREATE TRIGGER talk AFTER INSERT OR UPDATE ON kv.entries FOR EACH ROW EXECUTE FUNCTION kv.talk()""");
         grid.kv().set(key, "told");
         assertThat(row()).containsExactly("told");
+        database.execute("shard-1", "DROP FUNCTION kv.talk() CASCADE");
     }
 
     private void endSessions() {
@@ -168,16 +177,19 @@ class RpoGuardTest {
     }
 
     @Test
-    @Tag("warn")
-    void whoever_chooses_availability_gets_a_warning_instead() {
-        standbyNames("");
-        grid.kv().set(key, "on one machine");
-        assertThat(row()).containsExactly("on one machine");
-        assertThat(grid.meters()
-                        .get("throughline.batch.degraded")
-                        .tag("shard", "shard-1")
-                        .counter()
-                        .count())
-                .isPositive();
+    void whoever_chooses_availability_gets_a_warning_instead(GridDatabase another) {
+        try (EmbeddedGrid available = EmbeddedGrid.start(another, 1, yaml -> yaml + "write: {on-degraded: warn}\n")) {
+            standbyNames("");
+            available.kv().set(key, "on one machine");
+            assertThat(another.query("shard-1", "SELECT value FROM kv.entries WHERE key = '" + key + "'"))
+                    .containsExactly("on one machine");
+            assertThat(available
+                            .meters()
+                            .get("throughline.batch.degraded")
+                            .tag("shard", "shard-1")
+                            .counter()
+                            .count())
+                    .isPositive();
+        }
     }
 }
