@@ -56,6 +56,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
     }
 
     private static List<PendingLoad> stillWanted(List<PendingLoad> batch) {
+        batch.forEach(PendingLoad::failIfOverdue);
         return batch.stream().filter(PendingLoad::beginSend).toList();
     }
 

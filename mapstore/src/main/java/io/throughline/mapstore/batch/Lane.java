@@ -30,6 +30,9 @@ public final class Lane<T extends Pending> implements AutoCloseable {
     /** Between two looks at how much of a call with many keys has come. A commit takes several times as long. */
     private static final long COMING_NANOS = 500_000;
 
+    /** Several round trips, also between zones. */
+    private static final long SLOW_NANOS = 10_000_000;
+
     /** Looks, at most. */
     private static final int MOST_LOOKS = 10;
 
@@ -42,6 +45,9 @@ public final class Lane<T extends Pending> implements AutoCloseable {
     private final Pacer pacer;
     private final Thread thread;
     private int batches;
+    private volatile long batchBegan;
+    private volatile boolean inBatch;
+    private volatile boolean postponed;
     private volatile boolean asleep;
     /** Something has come that no others come with. */
     private volatile boolean loneCame;
@@ -65,7 +71,7 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         this.waitingStores = new WaitingStores(threads);
         this.stack = new StoreStack(waitingStores, limits.batchLimit());
         this.stackHeight = stackHeight;
-        this.pacer = new Pacer(limits.batchLimit());
+        this.pacer = new Pacer(limits.batchLimit(), limits.batchesWaited());
         this.thread = new Thread(null, this::run, name, StoreStack.THREAD_STACK_BYTES);
         thread.setDaemon(true);
         thread.start();
@@ -76,6 +82,15 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         boolean queued = queue.offer(operation, !isOnItsThread());
         if (queued) {
             came(operation.isOneOfMany());
+        }
+        return queued;
+    }
+
+    /** Queues all, or none where they wouldn't all be in the next batch. */
+    boolean offerAll(List<T> operations) {
+        boolean queued = queue.offerAll(operations);
+        if (queued) {
+            came(operations.get(0).isOneOfMany());
         }
         return queued;
     }
@@ -140,6 +155,11 @@ public final class Lane<T extends Pending> implements AutoCloseable {
     /** Whether one more that comes with many would be in the next batch. */
     boolean takesMoreOfMany() {
         return waiting() < limits.mostOfMany();
+    }
+
+    /** Whether another lane had better be asked: this one's batch takes long, or it rests between looks at what has to wait. */
+    boolean isSlow() {
+        return postponed || (inBatch && System.nanoTime() - batchBegan > SLOW_NANOS);
     }
 
     /** Whatever is thrown must not end the thread, for which all that comes would wait. */
@@ -228,15 +248,15 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         }
         batches++;
         long begin = System.nanoTime();
+        batchBegan = begin;
+        inBatch = true;
         List<T> later = apply(batch);
+        inBatch = false;
         queue.postpone(later);
+        postponed = !later.isEmpty();
         boolean allLater = later.size() == batch.size();
-        if (limits.paced()) {
-            // Each that came alone has a caller, who may be back soon. What comes together needs no pause for that.
-            int callers =
-                    (int) batch.stream().filter(each -> !each.isOneOfMany()).count();
-            pacer.wrote(allLater ? 0 : callers, System.nanoTime() - begin, waiting());
-        }
+        int callers = (int) batch.stream().filter(Pending::isWorthAPause).count();
+        pacer.wrote(allLater ? 0 : callers, System.nanoTime() - begin, waiting());
         if (allLater) {
             LockSupport.parkNanos(this, NOTHING_TO_DO_NANOS);
         }

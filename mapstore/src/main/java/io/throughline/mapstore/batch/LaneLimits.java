@@ -5,10 +5,10 @@ import java.time.Duration;
 /**
  * @param queueLimit operations that may wait
  * @param batchLimit operations in one batch
- * @param paced whether the lane lets batches fill under load ({@link Pacer})
+ * @param batchesWaited under load the next batch fills for so many times as long as the last one took ({@link Pacer})
  * @param closeTimeout how long closing waits for what is under way
  */
-public record LaneLimits(int queueLimit, int batchLimit, boolean paced, Duration closeTimeout) {
+public record LaneLimits(int queueLimit, int batchLimit, int batchesWaited, Duration closeTimeout) {
 
     /** Of calls with many keys: so many may wait, and the rest of the queue is left to lone operations. */
     int queueLimitOfMany() {

@@ -48,6 +48,11 @@ final class LaneQueue<T extends Pending> {
         return letIn;
     }
 
+    /** As {@link Lane#offerAll}. */
+    boolean offerAll(List<T> operations) {
+        return room.take(operations.size(), limits.mostOfMany()) && offered.addAll(operations);
+    }
+
     /** As {@link #offer}, of what had been let in before. */
     void offerAgain(T operation) {
         room.takeAgain(1);

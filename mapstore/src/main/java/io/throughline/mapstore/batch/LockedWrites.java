@@ -98,7 +98,7 @@ final class LockedWrites implements AutoCloseable {
     private void run() {
         while (true) {
             try {
-                look();
+                recheckLocks();
             } catch (InterruptedException closed) {
                 log.debug("closed");
                 return;
@@ -109,7 +109,7 @@ final class LockedWrites implements AutoCloseable {
         }
     }
 
-    private void look() throws InterruptedException {
+    private void recheckLocks() throws InterruptedException {
         if (waiting.isEmpty() && came.isEmpty() && rows.size() > ROWS_REMEMBERED) {
             rows.clear();
         }

@@ -7,23 +7,28 @@ import java.util.function.BooleanSupplier;
  * Lets a lane's next batch gather. A commit costs about the same whatever its size, so under load a fuller
  * batch pays for a wait that stays a fraction of the commits it saves; with few callers the wait would only be latency. Where
  * processors are short a commit costs more than its own time: all that waits for one meanwhile. How late the lane's thread wakes
- * up from a pause tells that (docs/group-commit.md has the measurements).
+ * up from a pause tells that (docs/group-commit.md).
  *
  * <p>For the lane's thread alone.
  */
 final class Pacer {
 
-    static final int COMMITS_WAITED = 4;
+    static final int COMMITS_WAITED = 2;
+
+    /** Of loads that standbys answer. */
+    static final int QUERIES_WAITED = 1;
 
     /** Well below the time after which a lane is taken to hang ({@link WaitingStores#beginOverdue}). */
     static final long LONGEST_PAUSE_NANOS = 25_000_000;
 
     private final int batchLimit;
+    private final int batchesWaited;
     private long pauseNanos;
     private long lateNanos;
 
-    /** @param batchLimit what a batch can hold */
-    Pacer(int batchLimit) {
+    /** Both as in {@link LaneLimits}. */
+    Pacer(int batchLimit, int batchesWaited) {
+        this.batchesWaited = batchesWaited;
         this.batchLimit = batchLimit;
     }
 
@@ -36,9 +41,10 @@ final class Pacer {
         pauseNanos = waiting >= batchLimit ? 0 : pauseNanos(rows, nanos, lateNanos);
     }
 
-    static long pauseNanos(int rows, long commitNanos, long lateNanos) {
-        int commits = Math.max(0, Math.min(rows - 1, COMMITS_WAITED)); // a lone row had no company to wait for
-        return Math.min(commits * (commitNanos + lateNanos), LONGEST_PAUSE_NANOS);
+    long pauseNanos(int rows, long commitNanos, long lateNanos) {
+        int others = Math.max(0, rows - 1); // a lone row had no company to wait for
+        long nanos = Math.min(others, batchesWaited) * commitNanos + Math.min(others, 2 * batchesWaited) * lateNanos;
+        return Math.min(nanos, LONGEST_PAUSE_NANOS);
     }
 
     /** How long the next pause is. */

@@ -34,6 +34,7 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
     private volatile @Nullable Throwable lastFailure;
     private volatile @Nullable ThroughlineException outcome;
     private volatile @Nullable Thread waiter;
+    private volatile @Nullable Runnable whenDone;
     private volatile boolean givesUpOnItsLane;
     private volatile boolean beginsAgain;
     private volatile boolean oneOfMany;
@@ -69,8 +70,18 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         oneOfMany = true;
     }
 
+    /** @param listener told once, on the lane's thread, that {@link #await} won't wait. To be given before this is submitted */
+    public final void whenDone(Runnable listener) {
+        whenDone = listener;
+    }
+
     final boolean isOneOfMany() {
         return oneOfMany;
+    }
+
+    /** Each that came alone has a caller, who may be back soon ({@link Pacer}). What comes together needs no pause for that. */
+    boolean isWorthAPause() {
+        return !oneOfMany;
     }
 
     final long deadlineNanos() {
@@ -173,10 +184,14 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
 
     private void finish(@Nullable ThroughlineException failure) {
         outcome = failure;
-        phase.set(Phase.DONE);
+        boolean first = phase.getAndSet(Phase.DONE) != Phase.DONE;
         Thread now = waiter;
         if (now != null) {
             LockSupport.unpark(now);
+        }
+        Runnable listener = whenDone;
+        if (first && listener != null) {
+            listener.run();
         }
     }
 

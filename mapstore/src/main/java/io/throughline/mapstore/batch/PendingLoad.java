@@ -2,6 +2,7 @@ package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.statement.MapTable;
 import java.time.Duration;
@@ -34,6 +35,12 @@ public final class PendingLoad extends Pending {
         return background == null;
     }
 
+    /** Where standbys read, the primary's work is by the query and not by the key: only fuller queries spare it. */
+    @Override
+    boolean isWorthAPause() {
+        return table.readFrom() != ReadFrom.PRIMARY && isAwaited() && super.isWorthAPause();
+    }
+
     MapTable table() {
         return table;
     }
@@ -59,6 +66,13 @@ public final class PendingLoad extends Pending {
         super.fail(failure);
         if (background != null) {
             background.completeExceptionally(failure);
+        }
+    }
+
+    /** No thread may wait for it, as when a getAll has failed by its first key: its lane would try for ever. */
+    void failIfOverdue() {
+        if (isOverdue() && wanted()) {
+            fail(neverSent());
         }
     }
 

@@ -23,13 +23,18 @@ final class Room extends AbstractQueuedSynchronizer {
 
     /** False where all places are taken. */
     boolean take() {
+        return take(1, places);
+    }
+
+    /** False where more than {@code most} would be taken then. */
+    boolean take(int count, int most) {
         int taken;
         do {
             taken = getState();
-            if (taken >= places) {
+            if (taken + count > most) {
                 return false;
             }
-        } while (!compareAndSetState(taken, taken + 1));
+        } while (!compareAndSetState(taken, taken + count));
         return true;
     }
 

@@ -66,7 +66,8 @@ public final class ShardLanes implements AutoCloseable {
                 new BatchWriter(pool, shardWriter, migrationRetries, metrics, write.onDegraded(), maxClockSkew, locked);
         this.writes = new Lane<>(
                 name + "-write",
-                new LaneLimits(write.queueLimit(), write.batchLimit(), true, closeTimeout(write.timeout())),
+                new LaneLimits(
+                        write.queueLimit(), write.batchLimit(), Pacer.COMMITS_WAITED, closeTimeout(write.timeout())),
                 writer,
                 threads,
                 metrics::stacked);
@@ -74,7 +75,8 @@ public final class ShardLanes implements AutoCloseable {
         for (int lane = 1; lane <= read.lanes(); lane++) {
             loads.add(new Lane<>(
                     name + "-load-" + lane,
-                    new LaneLimits(read.queueLimit(), read.batchLimit(), false, closeTimeout(read.timeout())),
+                    new LaneLimits(
+                            read.queueLimit(), read.batchLimit(), Pacer.QUERIES_WAITED, closeTimeout(read.timeout())),
                     loader,
                     threads,
                     height -> {}));
@@ -142,24 +144,31 @@ public final class ShardLanes implements AutoCloseable {
     /** As {@link #submit(PendingWrite)}. */
     public void submit(PendingLoad load) {
         shardWriter.use();
-        offer(load.isOneOfMany() ? loadLaneOfMany() : nextLoadLane(), load, "read.queue-limit");
+        offer(loadLane(), load, "read.queue-limit");
+    }
+
+    /** Queues loads of one call, and never waits. False, and nothing is done, where the next batch has no room for them all. */
+    public boolean submitAtOnce(List<PendingLoad> together) {
+        shardWriter.use();
+        return loadLane().offerAll(together);
     }
 
     /** Sends a load that nobody waits for along with others. False, and nothing is done, where the next batch has no room for it. */
     public boolean submitInBackground(PendingLoad load) {
         shardWriter.use();
-        Lane<PendingLoad> lane = nextLoadLane();
+        Lane<PendingLoad> lane = loadLane();
         boolean queued = lane.waiting() < loadsOfOneBatch && lane.offer(load);
         metrics.refreshed(queued);
         return queued;
     }
 
-    /** The first whose next query has room, so that they share it. */
-    private Lane<PendingLoad> loadLaneOfMany() {
-        return loads.stream().filter(Lane::takesMoreOfMany).findFirst().orElseGet(this::nextLoadLane);
-    }
-
-    private Lane<PendingLoad> nextLoadLane() {
+    /** The first whose next query is near and has room, as a query costs several times what a key in it does; else each in turn. */
+    private Lane<PendingLoad> loadLane() {
+        for (Lane<PendingLoad> lane : loads) {
+            if (lane.takesMoreOfMany() && !lane.isSlow()) {
+                return lane;
+            }
+        }
         return loads.get(Math.floorMod(nextLoadLane.getAndIncrement(), loads.size()));
     }
 

@@ -11,10 +11,15 @@ import com.hazelcast.instance.impl.DefaultNodeExtension;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.networking.ChannelInitializer;
+import com.hazelcast.internal.networking.InboundHandler;
 import com.hazelcast.internal.nio.IOUtil;
+import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.server.tcp.ChannelInitializerFunction;
+import com.hazelcast.internal.server.tcp.PacketDecoder;
+import com.hazelcast.spi.properties.ClusterProperty;
 import java.util.function.Function;
 
 /**
@@ -24,7 +29,9 @@ import java.util.function.Function;
  * process never says it, though its system accepts the connection: so one paused member cost the others a writing thread
  * each, healthy members heard nothing of each other any more and fenced each other, and migrations stood for minutes.
  * With {@code advanced-network} Hazelcast takes the handlers that wait; here they are taken for every connection to
- * another member. Stateless.
+ * another member.
+ *
+ * <p>Its connections also get {@link Corks} and {@link BackupAcks}. Stateless.
  */
 public final class PatientNode extends DefaultNodeContext {
 
@@ -37,15 +44,56 @@ public final class PatientNode extends DefaultNodeContext {
 
     @Override
     public NodeExtension createNodeExtension(Node node) {
-        return BuildInfoProvider.getBuildInfo().isEnterprise()
-                ? super.createNodeExtension(node)
-                : new DefaultNodeExtension(node) {
-                    @Override
-                    public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(
-                            ServerContext context) {
-                        return new Channels(context, node.getConfig());
-                    }
-                };
+        return BuildInfoProvider.getBuildInfo().isEnterprise() ? super.createNodeExtension(node) : new Network(node);
+    }
+
+    /** To be called some times a second. A stock member has nothing to check. */
+    static void checkProgress(Node node) {
+        if (node.getNodeExtension() instanceof Network network) {
+            network.corks.checkProgress();
+        }
+    }
+
+    private static final class Network extends DefaultNodeExtension {
+
+        private final Corks corks;
+        private volatile boolean corked;
+
+        Network(Node node) {
+            super(node);
+            this.corks = new Corks(node);
+        }
+
+        @Override
+        public Function<EndpointQualifier, ChannelInitializer> createChannelInitializerFn(ServerContext context) {
+            corked = context.properties().getBoolean(ClusterProperty.IO_WRITE_THROUGH_ENABLED);
+            return new Channels(context, node.getConfig()).andThen(initializer -> channel -> {
+                cork(channel);
+                initializer.initChannel(channel);
+            });
+        }
+
+        private void cork(Channel channel) {
+            try {
+                if (corked) {
+                    CorkedChannel.putInPlaceOf(channel, corks);
+                }
+            } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+                corked = false;
+                logger.warning("this Hazelcast is built otherwise than 5.7.0 (" + unknown
+                        + "), so each message is sent by itself, which is slower");
+            }
+        }
+
+        /** A reading thread may answer on a corked channel only. */
+        @Override
+        @SuppressWarnings("rawtypes") // as Hazelcast's
+        public InboundHandler[] createInboundHandlers(
+                EndpointQualifier qualifier, ServerConnection connection, ServerContext context) {
+            return corked
+                    ? new InboundHandler[] {new PacketDecoder(connection, new BackupAcks(node.getNodeEngine()))}
+                    : super.createInboundHandlers(qualifier, connection, context);
+        }
     }
 
     private static final class Channels extends ChannelInitializerFunction {

@@ -45,9 +45,10 @@ import org.jspecify.annotations.Nullable;
  *       inside this one, which does the same, and the innermost has the lane write the batch of them all.
  *   <li>{@code BatchWriter} commits the batch, or sends it again, until each row has its outcome.
  *   <li>The stores return, the innermost first. Hazelcast goes on with each put on its partition's thread: memory, backups, the answer.
+ *       Those of one batch share the writes to their sockets ({@link Corks}).
  * </ol>
  *
- * <p>Thread-safe.
+ * <p>A miss, also that of a put which returns the old value, is passed to {@link EarlyLoads}. Thread-safe.
  */
 final class StackingExecutor extends AbstractExecutorService implements ManagedExecutorService {
 
@@ -73,6 +74,7 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
     private final ManagedExecutorService pool;
     private final ShardLanes[] lanesByPartition;
     private final Set<String> maps;
+    private final EarlyLoads earlyLoads;
     private final VarHandle supplierOfRunner;
     private final VarHandle stepOfSupplier;
     private final VarHandle runnableOfSupplier;
@@ -80,11 +82,13 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
     private final ConcurrentRetries concurrentRetries;
     private final Map<Step<?>, Step<?>> stepsOfMany = new HashMap<>();
 
-    private StackingExecutor(ManagedExecutorService pool, ShardLanes[] lanesByPartition, Set<String> maps)
+    private StackingExecutor(
+            ManagedExecutorService pool, ShardLanes[] lanesByPartition, Set<String> maps, EarlyLoads earlyLoads)
             throws ReflectiveOperationException {
         this.pool = pool;
         this.lanesByPartition = lanesByPartition;
         this.maps = maps;
+        this.earlyLoads = earlyLoads;
         this.supplierOfRunner = PrivateFields.handle(StepRunner.class, "stepSupplier", StepSupplier.class);
         this.stepOfSupplier = PrivateFields.handle(StepSupplier.class, "currentStep", Step.class);
         this.runnableOfSupplier = PrivateFields.handle(StepSupplier.class, "currentRunnable", Runnable.class);
@@ -100,11 +104,13 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
     @SuppressWarnings("unchecked")
-    static void putInto(ExecutionService pools, String name, ShardLanes[] lanesByPartition, Set<String> maps)
+    static void putInto(
+            ExecutionService pools, String name, ShardLanes[] lanesByPartition, Set<String> maps, EarlyLoads earlyLoads)
             throws ReflectiveOperationException {
         Object executors = PrivateFields.get(pools.getClass(), "executors", pools);
         ManagedExecutorService pool = pools.getExecutor(name);
-        ((Map<String, ManagedExecutorService>) executors).put(name, new StackingExecutor(pool, lanesByPartition, maps));
+        ((Map<String, ManagedExecutorService>) executors)
+                .put(name, new StackingExecutor(pool, lanesByPartition, maps, earlyLoads));
     }
 
     @Override
@@ -128,6 +134,12 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
             replaceStep(supplier, ours);
         }
         State state = (State) stateOfSupplier.get(supplier);
+        EarlyLoads.Miss miss = ours == null ? earlyLoads.begin(step, state, runner) : null;
+        if (miss != null) {
+            replaceStep(supplier, miss);
+            miss.isInPlace();
+            return false;
+        }
         boolean oneOfMany = step == PutAllOpSteps.STORE_ALL;
         if (oneOfMany ? !isOneThatIsReadAtOnce(state.getMapEntries()) : !isSingleThatIsReadAtOnce(step, state)) {
             return true;

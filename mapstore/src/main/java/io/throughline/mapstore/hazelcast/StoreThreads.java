@@ -46,11 +46,13 @@ public final class StoreThreads implements Executor, AutoCloseable {
 
     private final NodeEngineImpl engine;
     private final Executor pool;
+    private final EarlyLoads earlyLoads;
     private volatile boolean closed;
 
     private StoreThreads(NodeEngineImpl engine) {
         this.engine = engine;
         this.pool = engine.getExecutionService().getExecutor(POOL);
+        this.earlyLoads = new EarlyLoads(pool);
     }
 
     /**
@@ -107,10 +109,9 @@ public final class StoreThreads implements Executor, AutoCloseable {
             ours = false;
         }
         try {
-            StackingExecutor.putInto(engine.getExecutionService(), POOL, lanesByPartition, maps);
+            StackingExecutor.putInto(engine.getExecutionService(), POOL, lanesByPartition, maps, earlyLoads);
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
             log.warn("this Hazelcast is built otherwise than 5.7.0 ({}), so {}", unknown.toString(), PLAIN_POOL);
-            return ours;
         }
         Set<ShardLanes> lanes = Set.copyOf(List.of(lanesByPartition));
         Thread watch = new Thread(() -> watch(lanes), "throughline-stores");
@@ -129,6 +130,8 @@ public final class StoreThreads implements Executor, AutoCloseable {
         while (!closed) {
             LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
             lanes.forEach(ShardLanes::checkProgress);
+            earlyLoads.checkProgress();
+            PatientNode.checkProgress(engine.getNode());
         }
     }
 

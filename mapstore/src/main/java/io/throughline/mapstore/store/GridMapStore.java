@@ -14,6 +14,8 @@ import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.EarlyLoads;
 import io.throughline.mapstore.hazelcast.PrematureDelete;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.InvalidRowException;
@@ -22,9 +24,11 @@ import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.statement.RowWrite;
 import io.throughline.mapstore.writer.Ownership;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -43,7 +47,8 @@ import org.slf4j.LoggerFactory;
  * <p>Post-processing, which it doesn't do, has Hazelcast keep the object that was given to the store: of an attempt, the
  * plain value that came out of its envelope (docs/attempts.md).
  */
-public final class GridMapStore implements MapStore<Object, Object>, PostProcessingMapStore, MapLoaderLifecycleSupport {
+public final class GridMapStore
+        implements MapStore<Object, Object>, PostProcessingMapStore, MapLoaderLifecycleSupport, EarlyLoads.Store {
 
     /** How a store that Hazelcast has made finds the grid of its member. */
     @FunctionalInterface
@@ -258,7 +263,30 @@ public final class GridMapStore implements MapStore<Object, Object>, PostProcess
         }
     }
 
-    private @Nullable Object value(PendingLoad load) {
+    @Override
+    public List<PendingLoad> beginLoads(List<String> keys, int partition, boolean oneOfMany, Runnable ended) {
+        MapWiring map = map();
+        ShardLanes lanes = map.lanesOf(partition);
+        List<PendingLoad> loads = new ArrayList<>(keys.size());
+        for (String key : keys) {
+            try {
+                RowKey.check(key);
+            } catch (InvalidRowException refusedByLoad) {
+                return List.of();
+            }
+            RowOperation operation = new RowOperation(Verb.LOAD, map.table().map(), key, partition, lanes.shard());
+            PendingLoad load = new PendingLoad(operation, map.table(), map.readTimeout());
+            if (oneOfMany) {
+                load.comesWithMany();
+            }
+            load.whenDone(ended);
+            loads.add(load);
+        }
+        return lanes.submitAtOnce(loads) ? loads : List.of();
+    }
+
+    @Override
+    public @Nullable Object value(PendingLoad load) {
         try {
             load.await();
         } catch (ThroughlineException e) {

@@ -29,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +44,7 @@ class LaneTest {
     private final AtomicBoolean heapIsFull = new AtomicBoolean();
     private final Lane<PendingWrite> lane = new Lane<>(
             "lane under test",
-            new LaneLimits(100, 10, false, Duration.ofSeconds(5)),
+            new LaneLimits(100, 10, 0, Duration.ofSeconds(5)),
             this::recordAndSucceed,
             Runnable::run,
             this::count);
@@ -104,6 +105,24 @@ class LaneTest {
         onTheirWay.clear();
         moving.await();
         assertThat(lane.waiting()).isZero();
+    }
+
+    @Test
+    void a_lane_is_slow_while_a_batch_takes_long_and_takes_together_only_what_fits_the_next() {
+        assertThat(lane.isSlow()).isFalse();
+        offer("long");
+        await().atMost(Duration.ofMinutes(1)).until(lane::isSlow);
+        List<PendingWrite> six = IntStream.range(0, 6)
+                .mapToObj(key -> put("key " + key, Duration.ofMinutes(1)))
+                .toList();
+
+        assertThat(lane.offerAll(six)).isTrue();
+        assertThat(lane.offerAll(six)).isFalse();
+
+        assertThat(lane.waiting()).isEqualTo(6);
+        firstBatchMayEnd.countDown();
+        six.forEach(Pending::await);
+        await().atMost(Duration.ofMinutes(1)).until(() -> !lane.isSlow());
     }
 
     @Test

@@ -10,27 +10,29 @@ class PacerTest {
 
     private static final long COMMIT = 1_000_000;
 
+    private final Pacer pacer = new Pacer(256, COMMITS_WAITED);
+
     @Test
     void lone_rows_are_never_held_back_and_two_only_for_one_commit() {
-        assertThat(Pacer.pauseNanos(0, COMMIT, 0)).isZero();
-        assertThat(Pacer.pauseNanos(1, COMMIT, COMMIT)).isZero();
-        assertThat(Pacer.pauseNanos(2, COMMIT, 0)).isEqualTo(COMMIT);
+        assertThat(pacer.pauseNanos(0, COMMIT, 0)).isZero();
+        assertThat(pacer.pauseNanos(1, COMMIT, COMMIT)).isZero();
+        assertThat(pacer.pauseNanos(2, COMMIT, 0)).isEqualTo(COMMIT);
     }
 
     @Test
     void under_load_the_pause_is_in_proportion_to_the_commit() {
-        assertThat(Pacer.pauseNanos(8, COMMIT, 0)).isEqualTo(COMMITS_WAITED * COMMIT);
-        assertThat(Pacer.pauseNanos(8, 400_000, 0)).isEqualTo(COMMITS_WAITED * 400_000L);
+        assertThat(pacer.pauseNanos(8, COMMIT, 0)).isEqualTo(COMMITS_WAITED * COMMIT);
+        assertThat(pacer.pauseNanos(8, 400_000, 0)).isEqualTo(COMMITS_WAITED * 400_000L);
     }
 
     @Test
     void where_threads_wake_up_late_a_commit_counts_for_more() {
-        assertThat(Pacer.pauseNanos(8, COMMIT, 2 * COMMIT)).isEqualTo(COMMITS_WAITED * 3 * COMMIT);
+        assertThat(pacer.pauseNanos(8, COMMIT, 2 * COMMIT)).isEqualTo(COMMITS_WAITED * 5 * COMMIT);
     }
 
     @Test
     void a_slow_commit_does_not_make_a_long_pause() {
-        assertThat(Pacer.pauseNanos(100, 4_000_000_000L, 0)).isEqualTo(LONGEST_PAUSE_NANOS);
+        assertThat(pacer.pauseNanos(100, 4_000_000_000L, 0)).isEqualTo(LONGEST_PAUSE_NANOS);
     }
 
     @Test
@@ -46,7 +48,6 @@ class PacerTest {
 
     @Test
     void a_pause_lasts_its_time_and_comes_once() {
-        Pacer pacer = new Pacer(256);
         pacer.wrote(8, COMMIT, 3);
         long begin = System.nanoTime();
 
@@ -58,7 +59,6 @@ class PacerTest {
 
     @Test
     void a_pause_that_ends_late_makes_the_next_one_longer() {
-        Pacer pacer = new Pacer(256);
         pacer.wrote(2, COMMIT, 0);
 
         pacer.pause(() -> {
@@ -75,7 +75,6 @@ class PacerTest {
 
     @Test
     void a_batch_that_is_full_already_is_not_held_back() {
-        Pacer pacer = new Pacer(256);
 
         pacer.wrote(256, COMMIT, 256);
 

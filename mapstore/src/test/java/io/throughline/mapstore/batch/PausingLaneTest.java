@@ -31,7 +31,7 @@ class PausingLaneTest {
     private volatile Thread laneThread = Thread.currentThread();
     private final Lane<PendingWrite> lane = new Lane<>(
             "lane under test",
-            new LaneLimits(1_000, 100, true, Duration.ofSeconds(5)),
+            new LaneLimits(1_000, 100, Pacer.COMMITS_WAITED, Duration.ofSeconds(5)),
             this::commit,
             store -> {
                 givenThreads.incrementAndGet();

@@ -51,7 +51,7 @@ class StackedStoresTest {
     private final Set<String> ended = ConcurrentHashMap.newKeySet();
     private final Lane<PendingWrite> lane = new Lane<>(
             "lane under test",
-            new LaneLimits(1_000, BATCH_LIMIT, false, Duration.ofSeconds(5)),
+            new LaneLimits(1_000, BATCH_LIMIT, 0, Duration.ofSeconds(5)),
             new Commits(),
             this::execute,
             heights::add);

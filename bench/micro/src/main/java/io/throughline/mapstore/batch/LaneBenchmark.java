@@ -54,7 +54,7 @@ public class LaneBenchmark {
     private final AtomicInteger next = new AtomicInteger();
     private final ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
     private final Lane<PendingWrite> lane =
-            new Lane<>("lane", new LaneLimits(4_096, 256, false, TIMEOUT), this::commit, threads, height -> {});
+            new Lane<>("lane", new LaneLimits(4_096, 256, 0, TIMEOUT), this::commit, threads, height -> {});
 
     public LaneBenchmark() {
         for (int key = 0; key < STORES; key++) {
