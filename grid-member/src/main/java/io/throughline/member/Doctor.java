@@ -62,7 +62,7 @@ public final class Doctor {
             Inspection.Servers servers = Inspection.ofServers(grid);
             findings.addAll(servers.findings());
             progress.accept("members");
-            members.parallelStream().map(MemberPort::look).toList().forEach(findings::add);
+            members.parallelStream().map(MemberPort::check).toList().forEach(findings::add);
             Map<String, Long> clocks = new LinkedHashMap<>(servers.clocks());
             askMembers(health.isEmpty() ? usualHealth(members) : health, new Expected(hazelcast, grid, puts), clocks);
             findings.addAll(Clocks.judge(clocks));

@@ -19,7 +19,7 @@ final class MemberPort {
 
     private MemberPort() {}
 
-    static Finding look(String address) {
+    static Finding check(String address) {
         String subject = MemberFindings.subject(address);
         try (Socket socket = new Socket()) {
             HostAndPort place = HostAndPort.parse(address);

@@ -47,12 +47,12 @@ final class ShardWatch {
 
     void begin() {
         var unused =
-                looks.scheduleWithFixedDelay(this::look, 0, config.interval().toMillis(), TimeUnit.MILLISECONDS);
+                looks.scheduleWithFixedDelay(this::poll, 0, config.interval().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         try {
-            judge.judge(lookout.look(inWork::contains)).forEach(this::follow);
+            judge.judge(lookout.probe(inWork::contains)).forEach(this::follow);
         } catch (RuntimeException unexpected) {
             // The next look tries again; an exception out of here would end the watch.
             LOG.warn("A look at {} failed", shard.name(), unexpected);

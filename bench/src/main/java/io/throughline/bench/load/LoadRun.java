@@ -70,12 +70,12 @@ final class LoadRun {
             partitions = connection.partitions(names);
             StepRunner runner = new StepRunner(load, loaded, progress, stopped);
             warmUp(runner);
-            loaded.look();
+            loaded.sample();
             steps.addAll(
                     plan.findMax()
                             ? new HighestRate(plan, runner, progress).search()
                             : List.of(runner.run(plan.shape())));
-            loaded.look();
+            loaded.sample();
         }
         progress.say("The load is over; comparing what was acknowledged with the rows…");
         return report(load, loaded, proof(load, partitions));

@@ -37,7 +37,7 @@ final class StepRunner {
         StepJudge judge = new StepJudge(shape.putsPerSecond() + shape.getsPerSecond());
         // In a thread of its own, as a member that hangs takes seconds to ask.
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-        Future<?> looks = thread.scheduleWithFixedDelay(loaded::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        Future<?> looks = thread.scheduleWithFixedDelay(loaded::sample, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         try {
             progress.begin();
             step.begin();

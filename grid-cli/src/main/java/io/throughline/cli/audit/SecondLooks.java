@@ -56,7 +56,7 @@ final class SecondLooks {
         while (true) {
             open.clear();
             for (Map.Entry<ShardNodes, List<Suspect>> shard : waiting.entrySet()) {
-                shard.setValue(look(shard.getKey(), shard.getValue()));
+                shard.setValue(stillOpen(shard.getKey(), shard.getValue()));
             }
             Duration elapsed = Duration.ofNanos(System.nanoTime() - begun);
             if (open.isEmpty() || elapsed.compareTo(grace.multipliedBy(GRACES)) > 0) {
@@ -68,7 +68,7 @@ final class SecondLooks {
     }
 
     /** Those that are still open. */
-    private List<Suspect> look(ShardNodes nodes, List<Suspect> suspects) {
+    private List<Suspect> stillOpen(ShardNodes nodes, List<Suspect> suspects) {
         if (suspects.isEmpty()) {
             return suspects;
         }
@@ -77,7 +77,7 @@ final class SecondLooks {
             Map<String, KeyLook> looks =
                     looks(nodes, suspects.stream().map(Suspect::key).toList());
             for (Suspect suspect : suspects) {
-                if (look(suspect, Objects.requireNonNull(looks.get(suspect.key()))) == Verdict.OPEN) {
+                if (judge(suspect, Objects.requireNonNull(looks.get(suspect.key()))) == Verdict.OPEN) {
                     still.add(suspect);
                 }
             }
@@ -87,8 +87,8 @@ final class SecondLooks {
         return still;
     }
 
-    private Verdict look(Suspect suspect, KeyLook look) {
-        Verdict verdict = suspect.look(look);
+    private Verdict judge(Suspect suspect, KeyLook look) {
+        Verdict verdict = suspect.judge(look);
         switch (verdict) {
             case NOTHING -> passing++;
             case DIFFERENT -> different.add(new Seen(suspect, look));

@@ -45,7 +45,7 @@ final class Suspect {
     }
 
     /** A difference counts from the end of the look that found it to the beginning of this one. */
-    Verdict look(KeyLook look) {
+    Verdict judge(KeyLook look) {
         Map<Aspect, Long> now = look.differences();
         ages.keySet().retainAll(now.keySet());
         now.forEach((aspect, unchanged) -> ages.compute(

@@ -32,12 +32,12 @@ public final class GridWatch implements AutoCloseable {
         this.grid = grid;
         this.progress = progress;
         var unused =
-                clock.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+                clock.scheduleWithFixedDelay(this::poll, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         try {
-            grid.members().forEach(this::look);
+            grid.members().forEach(this::poll);
             if (++looks % LOOKS_BETWEEN_MEMORIES == 0) {
                 grid.remember();
             }
@@ -47,7 +47,7 @@ public final class GridWatch implements AutoCloseable {
         }
     }
 
-    private void look(MemberProcess member) {
+    private void poll(MemberProcess member) {
         long now = System.nanoTime();
         MemberWatch watch = watches.computeIfAbsent(member.name(), name -> new MemberWatch(now));
         switch (watch.next(member.isAlive(), now)) {

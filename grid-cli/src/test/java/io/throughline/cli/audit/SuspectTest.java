@@ -36,7 +36,7 @@ class SuspectTest {
     }
 
     private Verdict look(int second, HeldValue memory, AuditedRow row) {
-        return suspect.look(look(second, memory, row, row, row));
+        return suspect.judge(look(second, memory, row, row, row));
     }
 
     @Test
@@ -72,8 +72,8 @@ class SuspectTest {
 
     @Test
     void a_write_in_the_middle_of_a_look_is_no_difference() {
-        assertThat(suspect.look(look(0, OLD, OLD_ROW, NEW_ROW, NEW_ROW))).isEqualTo(Verdict.NOTHING);
-        assertThat(suspect.look(look(1, NEW, OLD_ROW, NEW_ROW, OLD_ROW))).isEqualTo(Verdict.NOTHING);
+        assertThat(suspect.judge(look(0, OLD, OLD_ROW, NEW_ROW, NEW_ROW))).isEqualTo(Verdict.NOTHING);
+        assertThat(suspect.judge(look(1, NEW, OLD_ROW, NEW_ROW, OLD_ROW))).isEqualTo(Verdict.NOTHING);
     }
 
     @Test
@@ -87,8 +87,8 @@ class SuspectTest {
 
     @Test
     void a_standby_that_differs_is_named() {
-        suspect.look(look(0, HeldValue.NONE, NEW_ROW, NEW_ROW, OLD_ROW));
-        assertThat(suspect.look(look(7, HeldValue.NONE, NEW_ROW, NEW_ROW, OLD_ROW)))
+        suspect.judge(look(0, HeldValue.NONE, NEW_ROW, NEW_ROW, OLD_ROW));
+        assertThat(suspect.judge(look(7, HeldValue.NONE, NEW_ROW, NEW_ROW, OLD_ROW)))
                 .isEqualTo(Verdict.DIFFERENT);
         assertThat(suspect.lasting()).containsExactly(new Aspect(Kind.STANDBY, "node-2"));
     }
@@ -96,15 +96,15 @@ class SuspectTest {
     @Test
     void a_standby_that_misses_a_row_is_one() {
         AuditedRow missing = AuditedRow.missing("key");
-        suspect.look(look(0, HeldValue.NONE, NEW_ROW, NEW_ROW, missing));
-        assertThat(suspect.look(look(7, HeldValue.NONE, NEW_ROW, NEW_ROW, missing)))
+        suspect.judge(look(0, HeldValue.NONE, NEW_ROW, NEW_ROW, missing));
+        assertThat(suspect.judge(look(7, HeldValue.NONE, NEW_ROW, NEW_ROW, missing)))
                 .isEqualTo(Verdict.DIFFERENT);
     }
 
     @Test
     void a_standby_with_a_commit_that_its_primary_still_waits_for_is_never_called_different() {
-        suspect.look(look(0, HeldValue.NONE, OLD_ROW, OLD_ROW, NEW_ROW));
-        assertThat(suspect.look(look(60, HeldValue.NONE, OLD_ROW, OLD_ROW, NEW_ROW)))
+        suspect.judge(look(0, HeldValue.NONE, OLD_ROW, OLD_ROW, NEW_ROW));
+        assertThat(suspect.judge(look(60, HeldValue.NONE, OLD_ROW, OLD_ROW, NEW_ROW)))
                 .isEqualTo(Verdict.OPEN);
     }
 
@@ -112,7 +112,7 @@ class SuspectTest {
     void a_row_in_another_partition_or_on_another_shard_is_one_however_often_it_is_written() {
         for (int second : new int[] {0, 7}) {
             AuditedRow row = new AuditedRow("key", PARTITION + 1, NEW, second, second);
-            Verdict verdict = suspect.look(new KeyLook(
+            Verdict verdict = suspect.judge(new KeyLook(
                     false,
                     PARTITION,
                     OLD,

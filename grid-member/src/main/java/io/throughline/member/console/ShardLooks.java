@@ -50,12 +50,12 @@ final class ShardLooks {
             if (!known.isAsked && !isFresh) {
                 known.isAsked = true;
                 known.askedNanos = System.nanoTime();
-                threads.execute(() -> look(shard, known));
+                threads.execute(() -> poll(shard, known));
             }
         });
     }
 
-    private void look(String shard, Known known) {
+    private void poll(String shard, Known known) {
         ShardReport report = null;
         try {
             report = grid.report(shard);

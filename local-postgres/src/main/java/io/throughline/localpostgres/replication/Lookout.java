@@ -26,7 +26,7 @@ public final class Lookout implements AutoCloseable {
     }
 
     /** @param inWork which nodes are being worked on */
-    public List<Sight> look(Predicate<String> inWork) {
+    public List<Sight> probe(Predicate<String> inWork) {
         LiveNode primary = shard.primary();
         Optional<Set<String>> attached = ask(primary);
         return shard.nodes().stream()

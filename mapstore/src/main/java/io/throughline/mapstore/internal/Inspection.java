@@ -28,7 +28,7 @@ public final class Inspection {
 
     /** Every server of every shard, with the grid's own roles. Takes up to {@code connections.connect-timeout} for each one. */
     public static Servers ofServers(GridConfig grid) {
-        return ServerCheck.look(grid);
+        return ServerCheck.inspect(grid);
     }
 
     /**

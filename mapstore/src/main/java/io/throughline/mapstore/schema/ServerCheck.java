@@ -49,18 +49,18 @@ public final class ServerCheck {
     /** @return what is wrong, each with shard, server and the way out */
     public static List<String> faults(GridConfig config) {
         ServerCheck check = new ServerCheck(config, false);
-        config.shards().forEach(check::look);
+        config.shards().forEach(check::inspect);
         return check.findings.stream()
                 .map(fault -> fault.subject() + ": " + fault.text())
                 .toList();
     }
 
     /** The same, and what a member starts with nevertheless: clocks, disks, tables, settings that cost speed. */
-    public static Inspection.Servers look(GridConfig config) {
+    public static Inspection.Servers inspect(GridConfig config) {
         List<ServerCheck> checks = config.shards().parallelStream()
                 .map(shard -> {
                     ServerCheck check = new ServerCheck(config, true);
-                    check.look(shard);
+                    check.inspect(shard);
                     return check;
                 })
                 .toList();
@@ -84,21 +84,21 @@ public final class ServerCheck {
                 + primary.substring(host.length() + 1) + " -U replicator -R -D FOLDER";
     }
 
-    private void look(ShardConfig shard) {
+    private void inspect(ShardConfig shard) {
         List<String> primaries = new ArrayList<>();
         for (HostAndPort host : shard.hosts()) {
             String where = shard.name() + ", " + host;
             try (Connection connection =
                     as(config.database().credentials()).host(host).getConnection()) {
-                boolean primary = look(where, connection);
+                boolean primary = inspect(where, connection);
                 if (primary) {
                     primaries.add(host.toString());
                     lookAtPrimary(shard.name(), where, host, connection);
                 }
                 if (thorough) {
                     clocks.put(where, ServerClock.aheadMillis(connection));
-                    new ServerSettings(config, where, findings).look(connection, primary);
-                    new ServerDisk(where, findings).look(connection);
+                    new ServerSettings(config, where, findings).check(connection, primary);
+                    new ServerDisk(where, findings).check(connection);
                 }
             } catch (SQLException e) {
                 fault(where, "answer", closed(config.database().credentials().user(), "database", e));
@@ -118,7 +118,7 @@ public final class ServerCheck {
     }
 
     /** @return whether it is a primary */
-    private boolean look(String where, Connection connection) throws SQLException {
+    private boolean inspect(String where, Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SERVER)) {
             row.next();

@@ -37,7 +37,7 @@ final class ServerDisk {
         this.findings = findings;
     }
 
-    void look(Connection connection) throws SQLException {
+    void check(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(SERVER)) {
             row.next();

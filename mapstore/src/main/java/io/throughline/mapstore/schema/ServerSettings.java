@@ -41,7 +41,7 @@ final class ServerSettings {
         this.findings = findings;
     }
 
-    void look(Connection connection, boolean primary) throws SQLException {
+    void check(Connection connection, boolean primary) throws SQLException {
         Map<String, String> settings = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(SETTINGS)) {

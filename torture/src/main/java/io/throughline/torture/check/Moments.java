@@ -58,7 +58,7 @@ final class Moments {
 
     private void get(Action.Get get) {
         if (!unknown) {
-            look(new Reads(State.of(get.seen())));
+            readStep(new Reads(State.of(get.seen())));
         }
     }
 
@@ -66,10 +66,10 @@ final class Moments {
         State expected = State.of(replace.expected());
         State value = State.of(replace.value());
         if (!unknown && !replace.replaced()) {
-            look(new Differs(expected));
+            readStep(new Differs(expected));
             again(decidesBehind ? new Writes(value) : new Replaces(expected, value));
         } else if (decidesBehind) {
-            writeAfter(look(new Reads(expected)), new Writes(value));
+            writeAfter(readStep(new Reads(expected)), new Writes(value));
         } else {
             write(new Replaces(expected, value));
         }
@@ -81,14 +81,14 @@ final class Moments {
             return;
         }
         if (decidesBehind) {
-            writeAfter(look(new Counts(increment.result() - 1)), new Writes(State.of(increment.result())));
+            writeAfter(readStep(new Counts(increment.result() - 1)), new Writes(State.of(increment.result())));
         } else {
             add(operation.invoked(), true, new Adds(increment.result()), List.of());
         }
         again(decidesBehind ? new WritesSomeNumber() : new AddsUnseen());
     }
 
-    private Step look(Effect effect) {
+    private Step readStep(Effect effect) {
         return add(oldest, !unknown, effect, List.of());
     }
 

@@ -35,10 +35,10 @@ final class TimeToLive {
     static void start(DataContainer<Object, Object> memory) {
         TimeToLive started = new TimeToLive(memory, System::nanoTime);
         var unused = new ScheduledThreadPoolExecutor(1, task -> new Thread(task, "time-to-live"))
-                .scheduleWithFixedDelay(started::look, EACH_MILLIS, EACH_MILLIS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(started::evictExpired, EACH_MILLIS, EACH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    void look() {
+    void evictExpired() {
         long now = nanos.getAsLong();
         Map<Object, Seen> still = new HashMap<>();
         for (InternalCacheEntry<Object, Object> entry : memory) {

@@ -31,7 +31,7 @@ final class TimeToLiveTest {
 
     private int heldAfter(long seconds) {
         clock.addAndGet(seconds * SECOND);
-        timeToLive.look();
+        timeToLive.evictExpired();
         return memory.sizeIncludingExpired();
     }
 

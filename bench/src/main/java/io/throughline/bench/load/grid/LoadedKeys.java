@@ -31,7 +31,7 @@ public final class LoadedKeys {
     }
 
     /** Asks every member. */
-    public synchronized void look() {
+    public synchronized void sample() {
         for (String url : healthUrls) {
             try {
                 count(url, LoadCounter.sum(metrics(url)));

@@ -37,7 +37,7 @@ final class LoadedKeysTest {
         LoadedKeys unreachable = new LoadedKeys(List.of(url));
         unreachable.count(url, 5);
         assertThat(unreachable.complete()).isTrue();
-        unreachable.look();
+        unreachable.sample();
         assertThat(unreachable.complete()).isFalse();
         unreachable.count(url, 6);
         assertThat(unreachable.complete()).isTrue();
