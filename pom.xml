@@ -71,9 +71,10 @@
     <!-- Without it every CompletableFuture callback gets a thread of its own on two cores (docs/threads.md). -->
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
-    <surefire.jvm>${jvm.forkjoin} -Djava.net.preferIPv4Stack=true -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</surefire.jvm>
+    <surefire.jvm>${jvm.forkjoin} -Djava.net.preferIPv4Stack=true -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmn256m</surefire.jvm>
     <!-- Test classes beside each other, each JVM with shards of its own: in most modules they wait more than they work. -->
     <tests.forks>1</tests.forks>
+    <tests.timeout>15 m</tests.timeout>
     <!-- Long tests of what goes wrong, or is replaced, while clients go on have the tag "faults" and run with -Pfaults, alone. -->
     <tests.only/>
     <tests.without>faults</tests.without>
@@ -211,6 +212,8 @@
           <systemPropertyVariables>
             <hazelcast.phone.home.enabled>false</hazelcast.phone.home.enabled>
             <hazelcast.logging.type>slf4j</hazelcast.logging.type>
+            <!-- A test that waits for ever fails instead. -->
+            <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
             <!-- Our rules are about names of packages; else ArchUnit reads the JDK and every library that a class mentions. -->
             <archunit.resolveMissingDependenciesFromClassPath>false</archunit.resolveMissingDependenciesFromClassPath>
           </systemPropertyVariables>

@@ -10,10 +10,6 @@
   <name>Throughline torture</name>
   <description>Clients under real faults, and a checker of what they saw.</description>
 
-  <properties>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>

@@ -22,12 +22,28 @@
   </profiles>
 
   <dependencies>
-    <!-- What ./grid runs: with it here, this module comes after every other. -->
-    <dependency><groupId>io.throughline</groupId><artifactId>commands</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
+    <!-- Not all that ./grid runs: these tests mostly wait, and do so while those of bench and torture work. -->
+    <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/release/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <skip>${skipTests}</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -38,6 +54,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${project.basedir}/run-tests</executable>
+              <environmentVariables><GRID_BUILD>${project.build.directory}/release</GRID_BUILD></environmentVariables>
               <skip>${skipTests}</skip>
             </configuration>
           </execution>

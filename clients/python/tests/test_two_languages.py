@@ -47,6 +47,7 @@ class Counting:
 
 def java_client(grid: GridUnderTest, keys: "list[str]") -> "subprocess.Popen[str]":
     build = Path(os.environ["GRID_COMMAND"]).resolve().parent / "target" / "grid" / "current"
+    build = Path(os.environ.get("GRID_BUILD", build))
     return subprocess.Popen(
         [
             "java",

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -30,6 +31,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** What an {@code up} starts again while it runs. */
 @ExtendWith(Grids.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("faults")
 class BroughtBackTest {
 
     private final ForegroundUp up;

@@ -186,7 +186,10 @@ public final class SharedGrid implements AutoCloseable {
     }
 
     private MemberProcess launch(int number) {
-        return folder.member(number).start();
+        return folder.member(number)
+                // A sixth of a start, and the first one has checked the same file.
+                .systemProperty("hazelcast.config.schema.validation.enabled", "false")
+                .start();
     }
 
     /** Holds hazelcast.yaml and throughline.yaml. */

@@ -7,6 +7,7 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
@@ -110,8 +111,14 @@ class StockMemberIT {
             client.getMap("kv").set("a", "hello");
             client.getMap("documents").set("a", new HazelcastJsonValue("{\"n\": 1}"));
             client.getMap("kv").evict("a");
-            Attempt attempt = new Attempt(System.currentTimeMillis() + 1_000, 7);
-            client.getMap("kv").set("attempt", new AttemptEnvelope(attempt, "opened"));
+            // Partitions still move to the later member, and an attempt whose store runs twice for that ends as
+            // unknown.
+            await().atMost(Duration.ofSeconds(60))
+                    .ignoreException(IndeterminateOperationStateException.class)
+                    .untilAsserted(() -> {
+                        Attempt attempt = new Attempt(System.currentTimeMillis() + 30_000, System.nanoTime());
+                        client.getMap("kv").set("attempt", new AttemptEnvelope(attempt, "opened"));
+                    });
             assertThat(client.getMap("kv").get("attempt")).isEqualTo("opened");
 
             assertThat(client.getMap("kv").get("a")).isEqualTo("hello");
@@ -164,6 +171,8 @@ class StockMemberIT {
     private static Process start(GridFolder folder, int number) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-Dhazelcast.config=" + folder.configDirectory().resolve("hazelcast.yaml"),
                         "-Dthroughline.config=" + folder.configDirectory().resolve("throughline.yaml"),
                         "-Dport.for.clients=" + folder.memberPorts().get(number),

@@ -85,7 +85,7 @@ public final class LocalShards implements AutoCloseable {
                     Code.FOLDER_NOT_OURS, "No shards were ever started in " + folder.root() + ".");
         }
         List<Shard> shards = StateFile.read(folder.state()).stream()
-                .map(shard -> look(folder, shard))
+                .map(shard -> snapshot(folder, shard))
                 .toList();
         Owner owner = Owner.read(folder.owner());
         return new Overview(folder.root(), owner.alive() ? owner.pid() : 0, shards);
@@ -96,7 +96,7 @@ public final class LocalShards implements AutoCloseable {
         DataPlace.delete(directory.toAbsolutePath().normalize());
     }
 
-    private static Shard look(GridFolder folder, ShardRecord shard) {
+    private static Shard snapshot(GridFolder folder, ShardRecord shard) {
         Platform platform = Platform.current();
         return new Shard(
                 shard.name(),
@@ -110,11 +110,11 @@ public final class LocalShards implements AutoCloseable {
 
     /** All shards as they are now. */
     public List<Shard> shards() {
-        return shards.stream().map(LiveShard::look).toList();
+        return shards.stream().map(LiveShard::snapshot).toList();
     }
 
     public Shard shard(String name) {
-        return live(name).look();
+        return live(name).snapshot();
     }
 
     /** For {@code hosts} of this shard in throughline.yaml. */
@@ -202,6 +202,7 @@ public final class LocalShards implements AutoCloseable {
             watches.forEach(FailoverWatch::close);
             Together.each(shards, LiveShard::stop);
         } finally {
+            site.ports().close();
             lock.close();
             forgetExitHook();
         }

@@ -7,18 +7,17 @@ import io.throughline.localpostgres.binaries.BinaryCache;
 import io.throughline.localpostgres.binaries.Platform;
 import io.throughline.localpostgres.folder.DataPlace;
 import io.throughline.localpostgres.folder.FolderLock;
-import io.throughline.localpostgres.folder.FreePorts;
 import io.throughline.localpostgres.folder.GridFolder;
 import io.throughline.localpostgres.folder.NodeRecord;
 import io.throughline.localpostgres.folder.PasswordFiles;
 import io.throughline.localpostgres.folder.ShardRecord;
 import io.throughline.localpostgres.folder.StateFile;
 import io.throughline.localpostgres.folder.WalPosition;
+import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.localpostgres.replication.LiveShard;
 import io.throughline.localpostgres.replication.Site;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Everything before the first server starts: checks, lock, binaries, state, passwords. */
 final class Opening {
@@ -26,6 +25,7 @@ final class Opening {
     private final LocalShardsConfig config;
     private final Account account;
     private final GridFolder folder;
+    private final PortClaims claims = new PortClaims();
 
     private Opening(LocalShardsConfig config, Account account) {
         this.config = config;
@@ -44,14 +44,16 @@ final class Opening {
         try {
             Binaries binaries = new BinaryCache(config.binaryCache(), platform, account, config.progress()).open();
             StateFile state = state(binaries);
+            state.shards().forEach(shard -> shard.nodes().forEach(node -> claims.claim(node.port())));
             boolean made = state.shards().stream().anyMatch(ShardRecord::made);
             Secrets secrets = PasswordFiles.open(folder.secrets(), made);
-            Site site = new Site(config, folder, state, secrets, binaries, account, platform);
+            Site site = new Site(config, folder, state, secrets, binaries, account, platform, claims);
             List<LiveShard> shards = state.shards().stream()
                     .map(shard -> new LiveShard(site, shard.name()))
                     .toList();
             return new LocalShards(site, lock, shards);
         } catch (RuntimeException failure) {
+            claims.close();
             lock.close();
             throw failure;
         }
@@ -89,9 +91,7 @@ final class Opening {
     }
 
     private List<Integer> freePorts() {
-        try (FreePorts free = new FreePorts()) {
-            return free.take(config.shards() * LocalShardsConfig.NODES_OF_A_SHARD, config.firstPort(), Set.of());
-        }
+        return claims.take(config.shards() * LocalShardsConfig.NODES_OF_A_SHARD, List.of(), config.firstPort());
     }
 
     private void applyFixedPorts(StateFile state) {

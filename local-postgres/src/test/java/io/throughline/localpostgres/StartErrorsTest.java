@@ -8,6 +8,7 @@ import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.binaries.BinaryCache;
 import io.throughline.localpostgres.binaries.Platform;
+import io.throughline.localpostgres.internal.PortClaims;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,6 +63,17 @@ class StartErrorsTest {
             try (LocalShards shards = LocalShards.start(shard(MADE))) {
                 assertThat(shards.hosts("shard-1")).hasSize(3).doesNotContain("127.0.0.1:" + port);
             }
+        }
+    }
+
+    @Test
+    void the_port_of_a_node_that_is_down_goes_to_no_other_grid() {
+        try (LocalShards shards = LocalShards.start(shard(MADE));
+                PortClaims neighbour = new PortClaims()) {
+            Node standby = shards.shard("shard-1").standbys().get(0);
+            shards.stop(standby);
+
+            assertThat(neighbour.take(1, List.of(), standby.port())).doesNotContain(standby.port());
         }
     }
 

@@ -11,6 +11,7 @@ import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.member.HazelcastYaml;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,6 +44,7 @@ final class TrainCommand implements Callable<Integer> {
         spec.parent().commandLine().usage(new PrintWriter(new StringWriter()));
         memberAndClient();
         files();
+        hazelcastYaml();
         for (String jar : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (WHOLE_JARS.stream().anyMatch(name -> new File(jar).getName().startsWith(name))
                     && jar.endsWith(".jar")) {
@@ -58,7 +60,7 @@ final class TrainCommand implements Callable<Integer> {
         config.getJetConfig().setEnabled(false);
         config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
-        config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).addMember("127.0.0.1");
+        config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true);
         config.setProperty("hazelcast.socket.bind.any", "false");
         config.setProperty("hazelcast.wait.seconds.before.join", "0");
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
@@ -98,6 +100,10 @@ final class TrainCommand implements Callable<Integer> {
         } finally {
             directory.delete();
         }
+    }
+
+    private static void hazelcastYaml() {
+        Config.loadFromString(HazelcastYaml.forMembers(List.of("127.0.0.1:1"), Path.of("throughline.yaml")));
     }
 
     /** Loads every class; what doesn't load, for want of an optional library, isn't needed. */

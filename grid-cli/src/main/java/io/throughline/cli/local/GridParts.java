@@ -6,6 +6,7 @@ import io.throughline.cli.folder.GridState;
 import io.throughline.cli.folder.GridState.Phase;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Shard;
+import io.throughline.localpostgres.internal.PortClaims;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,7 @@ public record GridParts(
 
     /** Writes grid.json if it isn't what it says already. */
     public void remember(Phase phase) {
-        GridState state = new GridState(phase, ProcessHandle.current().pid(), members.look(), nodes(shards.shards()));
+        GridState state = new GridState(phase, ProcessHandle.current().pid(), members.states(), nodes(shards.shards()));
         if (!directory.state().filter(state::equals).isPresent()) {
             state.write(directory.stateFile());
         }

@@ -11,6 +11,7 @@ import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
+import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
@@ -59,7 +60,7 @@ public final class GridStart {
         directory.open();
         FolderLock lock = FolderLock.take(directory);
         undo.push(lock::close);
-        PortClaims claims = PortClaims.open();
+        PortClaims claims = new PortClaims();
         undo.push(claims::close);
         rewriteState(state -> state.startingBy(ProcessHandle.current().pid()));
         stopLeftOvers();

@@ -210,7 +210,7 @@ public final class RunningMembers {
     }
 
     /** As they are now; those that were not yet started without a process. */
-    List<GridState.Member> look() {
+    List<GridState.Member> states() {
         return IntStream.range(0, ports.size())
                 .mapToObj(index -> {
                     MemberProcess process = processes.get(index);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * their old value lands on the newest one of every key.
  */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("faults")
 class StalledApplicationTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

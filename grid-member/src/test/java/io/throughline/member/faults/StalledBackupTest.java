@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a silent backup costs a plain client: its puts are slow for as long as it may stay in the list, and none fails. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("faults")
 class StalledBackupTest {
 
     /** A silent member is dropped after 11 s; half as much again for a busy machine. */

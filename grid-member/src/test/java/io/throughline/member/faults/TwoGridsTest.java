@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Without the watch of strangers the second grid would fence the first one's members, and they each other in turn. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("faults")
 class TwoGridsTest {
 
     private final SharedGrid grid;

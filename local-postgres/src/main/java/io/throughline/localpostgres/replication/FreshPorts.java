@@ -1,9 +1,10 @@
 package io.throughline.localpostgres.replication;
 
-import io.throughline.localpostgres.folder.FreePorts;
 import io.throughline.localpostgres.folder.NodeRecord;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Moves a node whose port another program has taken to a free one, a few times. Ports that the user fixed stay. Two
@@ -42,8 +43,11 @@ final class FreshPorts {
                 .flatMap(record -> record.nodes().stream())
                 .map(NodeRecord::port)
                 .collect(Collectors.toSet());
-        try (FreePorts free = new FreePorts()) {
-            return free.take(1, site.config().firstPort(), ours).get(0);
-        }
+        return Stream.generate(() -> site.ports()
+                        .take(1, List.of(), site.config().firstPort())
+                        .get(0))
+                .filter(port -> !ours.contains(port))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -90,7 +90,7 @@ public final class LiveNode {
         return remembered().port();
     }
 
-    public Node look() {
+    public Node snapshot() {
         return NodeLook.of(shard, remembered(), folder, postmaster.processes());
     }
 

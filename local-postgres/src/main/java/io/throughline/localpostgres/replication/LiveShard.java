@@ -58,8 +58,8 @@ public final class LiveShard {
         return nodes.stream().filter(node -> node.role() == role).toList();
     }
 
-    public Shard look() {
-        return new Shard(name, nodes.stream().map(LiveNode::look).toList());
+    public Shard snapshot() {
+        return new Shard(name, nodes.stream().map(LiveNode::snapshot).toList());
     }
 
     /** A step that changes or relies on who is what. */

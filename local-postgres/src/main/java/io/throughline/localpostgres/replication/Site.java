@@ -7,6 +7,7 @@ import io.throughline.localpostgres.binaries.Binaries;
 import io.throughline.localpostgres.binaries.Platform;
 import io.throughline.localpostgres.folder.GridFolder;
 import io.throughline.localpostgres.folder.StateFile;
+import io.throughline.localpostgres.internal.PortClaims;
 
 /** What all nodes of one folder share. */
 public record Site(
@@ -16,7 +17,8 @@ public record Site(
         Secrets secrets,
         Binaries binaries,
         Account account,
-        Platform platform) {
+        Platform platform,
+        PortClaims ports) {
 
     public static final String HOST = "127.0.0.1";
     public static final String DATABASE = "throughline";

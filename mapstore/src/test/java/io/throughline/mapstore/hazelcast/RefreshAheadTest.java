@@ -368,7 +368,8 @@ class RefreshAheadTest {
                 proxy.cutAfter(Direction.TO_SERVER, 0);
 
                 assertThat(alone.kv().get(key)).isEqualTo("v");
-                assertThatThrownBy(() -> await().atMost(Duration.ofMinutes(1)).until(() -> !"v".equals(alone.kv().get(key))))
+                assertThatThrownBy(() -> await().atMost(Duration.ofMinutes(1))
+                                .until(() -> !"v".equals(alone.kv().get(key))))
                         .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE] load of key '" + key + "'");
                 proxy.refuseNew(false); // so that the member can leave
             }

@@ -7,11 +7,13 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** By itself, as a member gives the others 15 s to show that they are of its grid. */
 @ExtendWith(SharedShards.class)
+@Tag("faults")
 class StrangersClusterTest {
 
     @Test

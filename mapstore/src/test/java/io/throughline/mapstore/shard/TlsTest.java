@@ -55,7 +55,6 @@ class TlsTest {
         makeCertificate("stranger", "ip:127.0.0.1");
         shards = LocalShards.start(LocalShardsConfig.in(folder.resolve("postgres"))
                 .withShards(1)
-                .withFirstPort(17_400)
                 .withSetting("ssl", "on")
                 .withSetting("ssl_cert_file", folder.resolve("server.crt").toString())
                 .withSetting("ssl_key_file", folder.resolve("server.key").toString()));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * killed member still holds its right to write.
  */
 @ExtendWith(SharedShards.class)
+@Tag("faults")
 class PromotedOwnersTest {
 
     private static final int PARTITIONS = 2_400;

@@ -36,9 +36,7 @@ final class AgreementShard implements AutoCloseable {
     private final Connection connection;
 
     AgreementShard(Path folder) throws IOException, SQLException {
-        shards = LocalShards.start(LocalShardsConfig.in(folder.resolve("data"))
-                .withShards(1)
-                .withFirstPort(24_000 + (int) (ProcessHandle.current().pid() % 800) * 10));
+        shards = LocalShards.start(LocalShardsConfig.in(folder.resolve("data")).withShards(1));
         migrate(folder);
         connection = shards.connect(shards.shard("shard-1").primary());
         execute("INSERT INTO throughline.writer (member) VALUES ('" + STAMP.member() + "')");

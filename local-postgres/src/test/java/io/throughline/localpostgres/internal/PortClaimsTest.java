@@ -1,26 +1,21 @@
-package io.throughline.cli.local;
+package io.throughline.localpostgres.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class PortClaimsTest {
 
     private static final int FIRST = 28_701;
 
-    @TempDir
-    private Path folder = Path.of("");
-
     @Test
     void a_port_that_another_grid_claims_is_passed_over_although_nobody_listens_on_it() {
-        try (PortClaims one = PortClaims.in(folder);
-                PortClaims other = PortClaims.in(folder)) {
+        try (PortClaims one = new PortClaims();
+                PortClaims other = new PortClaims()) {
             List<Integer> first = one.take(3, List.of(), FIRST);
             assertThat(first).hasSize(3).doesNotHaveDuplicates();
             assertThat(other.take(3, List.of(), FIRST)).hasSize(3).doesNotContainAnyElementsOf(first);
@@ -29,7 +24,7 @@ class PortClaimsTest {
 
     @Test
     void a_port_in_use_is_passed_over() throws IOException {
-        try (PortClaims claims = PortClaims.in(folder);
+        try (PortClaims claims = new PortClaims();
                 ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(claims.take(1, List.of(taken.getLocalPort()), FIRST)).doesNotContain(taken.getLocalPort());
         }
@@ -38,10 +33,10 @@ class PortClaimsTest {
     @Test
     void a_member_whose_port_is_taken_moves_and_the_others_keep_theirs() throws IOException {
         List<Integer> ports;
-        try (PortClaims claims = PortClaims.in(folder)) {
+        try (PortClaims claims = new PortClaims()) {
             ports = claims.take(3, List.of(), FIRST + 100);
         }
-        try (PortClaims claims = PortClaims.in(folder);
+        try (PortClaims claims = new PortClaims();
                 ServerSocket taken = new ServerSocket(ports.get(0), 1, InetAddress.getLoopbackAddress())) {
             List<Integer> next = claims.take(3, ports, FIRST + 100);
             assertThat(next.subList(1, 3)).isEqualTo(ports.subList(1, 3));
@@ -52,10 +47,10 @@ class PortClaimsTest {
     @Test
     void those_of_the_last_time_are_taken_again_once_they_are_let_go() {
         List<Integer> ports;
-        try (PortClaims claims = PortClaims.in(folder)) {
+        try (PortClaims claims = new PortClaims()) {
             ports = claims.take(2, List.of(), FIRST + 50);
         }
-        try (PortClaims claims = PortClaims.in(folder)) {
+        try (PortClaims claims = new PortClaims()) {
             assertThat(claims.take(3, ports, FIRST))
                     .startsWith(ports.get(0), ports.get(1))
                     .hasSize(3);
