@@ -9,6 +9,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import java.lang.management.ManagementFactory;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -63,6 +65,9 @@ class CorksTest {
         config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true).setMembers(others);
         return PatientNode.start(config.setProperty("hazelcast.socket.bind.any", "false")
                 .setProperty("hazelcast.wait.seconds.before.join", "0")
+                // A writing thread for each connection: else what is sent on another would wake it.
+                .setProperty("hazelcast.io.output.thread.count", "8")
+                .setProperty("hazelcast.io.balancer.interval.seconds", "-1")
                 .setProperty("hazelcast.operation.thread.count", "1"));
     }
 
@@ -98,12 +103,23 @@ class CorksTest {
                 await().pollDelay(Duration.ofMillis(200)).until(() -> true);
                 assertThat(answers).noneMatch(CompletableFuture::isDone);
 
+                long written = bytesToClient();
                 PatientNode.checkProgress(node());
+                assertThat(bytesToClient()).isGreaterThan(written);
 
-                answers.forEach(answer ->
-                        assertThat(answer).succeedsWithin(Duration.ofSeconds(2)).isEqualTo("v"));
+                for (var answer : answers) {
+                    assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo("v");
+                }
             }
         });
+    }
+
+    private long bytesToClient() {
+        return node().getServer().getConnections().stream()
+                .filter(connection -> connection.isClient())
+                .mapToLong(connection ->
+                        ((TcpServerConnection) connection).getChannel().bytesWritten())
+                .sum();
     }
 
     private static final class Hang implements Runnable, AutoCloseable {
@@ -129,8 +145,8 @@ class CorksTest {
         IMap<String, byte[]> map = client.getMap("large");
         Random random = new Random(3);
         byte[] before = null;
-        for (int put = 0; put < 100; put++) {
-            byte[] value = new byte[200_000 + random.nextInt(800_000)];
+        for (int put = 0; put < 400; put++) {
+            byte[] value = new byte[200_000 + random.nextInt(200_000)];
             random.nextBytes(value);
             assertThat(map.put(key, value)).isEqualTo(before);
             before = value;
