@@ -59,6 +59,8 @@ final class StepRunner {
             }
             Thread.sleep(SAMPLE_MILLIS);
             judge.sample(outstanding(step.puts()) + outstanding(step.gets()));
+            step.puts().tally().latencies().tick(step.seconds());
+            step.gets().tally().latencies().tick(step.seconds());
             progress.update(step);
         }
     }

@@ -16,7 +16,17 @@ public final class Latencies {
 
     private final Recorder recorder = new Recorder(LONGEST_MICROS, DIGITS);
     private final Histogram total = new Histogram(LONGEST_MICROS, DIGITS);
+    private final Histogram unseen = new Histogram(LONGEST_MICROS, DIGITS);
+    private final Histogram thisSecond = new Histogram(LONGEST_MICROS, DIGITS);
     private @Nullable Histogram interval;
+    private int second = 1;
+    private Second slowest = new Second(1, 0);
+
+    /**
+     * @param number 1 for the first
+     * @param p99 of what was answered in it, in milliseconds
+     */
+    public record Second(int number, double p99) {}
 
     public void record(long nanos) {
         long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
@@ -25,7 +35,26 @@ public final class Latencies {
 
     /** Those since the last call. */
     public synchronized LatencySummary lately() {
-        return LatencySummary.of(takeInterval());
+        takeInterval();
+        LatencySummary lately = LatencySummary.of(unseen);
+        unseen.reset();
+        return lately;
+    }
+
+    /** To be told many times a second how long the load has run. */
+    public synchronized void tick(double seconds) {
+        if (seconds >= second) {
+            slowest = slowestSecond();
+            thisSecond.reset();
+            second = (int) seconds + 1;
+        }
+    }
+
+    /** What was answered after the last tick belongs to that second. */
+    public synchronized Second slowestSecond() {
+        takeInterval();
+        double p99 = LatencySummary.of(thisSecond).p99();
+        return p99 > slowest.p99() ? new Second(second, p99) : slowest;
     }
 
     /** All of them so far. */
@@ -34,10 +63,11 @@ public final class Latencies {
         return LatencySummary.of(total);
     }
 
-    private Histogram takeInterval() {
+    private void takeInterval() {
         Histogram taken = recorder.getIntervalHistogram(interval);
         total.add(taken);
+        unseen.add(taken);
+        thisSecond.add(taken);
         interval = taken;
-        return taken;
     }
 }

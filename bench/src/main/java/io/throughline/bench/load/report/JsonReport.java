@@ -52,7 +52,9 @@ public final class JsonReport {
                 .put("p50Millis", stream.latency().p50())
                 .put("p99Millis", stream.latency().p99())
                 .put("p999Millis", stream.latency().p999())
-                .put("maxMillis", stream.latency().max());
+                .put("maxMillis", stream.latency().max())
+                .put("slowestSecond", stream.slowestSecond().number())
+                .put("slowestSecondP99Millis", stream.slowestSecond().p99());
         stream.failures().forEach((code, count) -> node.withObject("/failures").put(code, count.count()));
         return node;
     }

@@ -1,6 +1,7 @@
 package io.throughline.bench.load.report;
 
 import io.throughline.bench.load.generator.Failures;
+import io.throughline.bench.load.generator.Latencies;
 import io.throughline.bench.load.generator.LatencySummary;
 import io.throughline.bench.load.generator.Stream;
 import java.util.Map;
@@ -21,6 +22,7 @@ public record StreamResult(
         long unanswered,
         long neverStarted,
         LatencySummary latency,
+        Latencies.Second slowestSecond,
         Map<String, Failures.Count> failures) {
 
     static StreamResult of(Stream stream, double seconds, double secondsToLastAnswer) {
@@ -31,6 +33,7 @@ public record StreamResult(
                 stream.inFlight(),
                 stream.neverStarted(),
                 stream.tally().latencies().all(),
+                stream.tally().latencies().slowestSecond(),
                 stream.tally().failures().counts());
     }
 

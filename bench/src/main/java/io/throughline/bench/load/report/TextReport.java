@@ -82,10 +82,20 @@ public final class TextReport {
                 "never started"));
         lines.add(row("puts", load.puts()));
         lines.add(row("gets", load.gets()));
+        lines.add("Slowest second: puts " + slowest(load.puts()) + ", gets " + slowest(load.gets()) + ".");
         lines.add("Latency counts from when an operation was due, which is at random, and not from when it was sent.");
         if (!load.verdict().held()) {
             lines.add("The rate was NOT HELD: " + load.verdict().why() + ".");
         }
+    }
+
+    private static String slowest(StreamResult stream) {
+        return stream.succeeded() == 0
+                ? "none"
+                : format(
+                        "p99 %s at %,d s",
+                        Progress.milliseconds(stream.slowestSecond().p99()),
+                        stream.slowestSecond().number());
     }
 
     private static String row(String name, StreamResult stream) {
