@@ -168,6 +168,10 @@ hazelcast:
     hazelcast.merge.next.run.delay.seconds: 10
     # No member answers reads of a partition that is on its way: the next owner may have taken a write already.
     hazelcast.partition.migration.stale.read.disabled: true
+    # A new member, whose code isn't compiled yet, gets its partitions gradually (docs/members.md). Hazelcast's default is 10, and
+    # the second line keeps that for the repair of copies, which would follow the first.
+    hazelcast.partition.max.parallel.migrations: 2
+    hazelcast.partition.max.parallel.replications: 10
     # A put waits this long for a silent backup: at least one TTL.
     hazelcast.operation.backup.timeout.millis: 5000
     # An expired entry stays in memory until it is swept. As Hazelcast comes, a sweep takes 12 of 271 partitions every 5 s

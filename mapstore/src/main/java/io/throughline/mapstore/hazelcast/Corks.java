@@ -5,7 +5,6 @@ import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.networking.OutboundFrame;
 import com.hazelcast.internal.networking.nio.NioThread;
 import com.hazelcast.internal.nio.Packet;
-import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import com.hazelcast.spi.impl.operationexecutor.impl.PartitionOperationThread;
 import java.util.List;
 import java.util.Queue;
@@ -68,7 +67,7 @@ final class Corks {
     }
 
     /** The channels that one thread has yet to write, and the last of its tasks, which does so. */
-    final class Cork implements PartitionSpecificRunnable {
+    final class Cork implements Runnable {
 
         private final Thread thread = Thread.currentThread();
         private final Queue<CorkedChannel> channels = new ConcurrentLinkedQueue<>();
@@ -84,14 +83,10 @@ final class Corks {
             if (thread instanceof NioThread reading) {
                 reading.addTask(this); // run before it waits for its sockets again
             } else {
-                node.getNodeEngine().getOperationService().execute(this);
+                // Partitions are dealt out to the threads in turn (OperationExecutorImpl).
+                int partition = ((PartitionOperationThread) thread).getThreadId();
+                node.getNodeEngine().getOperationService().execute(new PartitionTask(partition, this));
             }
-        }
-
-        /** Partitions are dealt out to the threads in turn ({@code OperationExecutorImpl}). */
-        @Override
-        public int getPartitionId() {
-            return ((PartitionOperationThread) thread).getThreadId();
         }
 
         @Override

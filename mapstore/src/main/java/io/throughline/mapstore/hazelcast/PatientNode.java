@@ -15,11 +15,15 @@ import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.networking.ChannelInitializer;
 import com.hazelcast.internal.networking.InboundHandler;
 import com.hazelcast.internal.nio.IOUtil;
+import com.hazelcast.internal.nio.Packet;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.internal.server.tcp.ChannelInitializerFunction;
 import com.hazelcast.internal.server.tcp.PacketDecoder;
 import com.hazelcast.spi.properties.ClusterProperty;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -31,7 +35,7 @@ import java.util.function.Function;
  * With {@code advanced-network} Hazelcast takes the handlers that wait; here they are taken for every connection to
  * another member.
  *
- * <p>Its connections also get {@link Corks} and {@link BackupAcks}. Stateless.
+ * <p>Its connections also get {@link Corks}, {@link BackupAcks} and {@link HeldBackups}. Stateless.
  */
 public final class PatientNode extends DefaultNodeContext {
 
@@ -57,11 +61,26 @@ public final class PatientNode extends DefaultNodeContext {
     private static final class Network extends DefaultNodeExtension {
 
         private final Corks corks;
+        private final HeldBackups backups;
         private volatile boolean corked;
 
         Network(Node node) {
             super(node);
             this.corks = new Corks(node);
+            this.backups = new HeldBackups(node);
+        }
+
+        @Override
+        public void afterStart() {
+            super.afterStart();
+            node.partitionService.addLocalMigrationListener(new PromptMigrations(node));
+        }
+
+        @Override
+        public Map<String, Object> createExtensionServices() {
+            Map<String, Object> services = new HashMap<>(super.createExtensionServices());
+            services.put(HeldBackups.SERVICE_NAME, backups);
+            return services;
         }
 
         @Override
@@ -90,9 +109,10 @@ public final class PatientNode extends DefaultNodeContext {
         @SuppressWarnings("rawtypes") // as Hazelcast's
         public InboundHandler[] createInboundHandlers(
                 EndpointQualifier qualifier, ServerConnection connection, ServerContext context) {
-            return corked
-                    ? new InboundHandler[] {new PacketDecoder(connection, new BackupAcks(node.getNodeEngine()))}
-                    : super.createInboundHandlers(qualifier, connection, context);
+            Consumer<Packet> packets = corked
+                    ? new BackupAcks(node.getNodeEngine())
+                    : node.getNodeEngine().getPacketDispatcher();
+            return new InboundHandler[] {new PacketDecoder(connection, backups.before(packets))};
         }
     }
 

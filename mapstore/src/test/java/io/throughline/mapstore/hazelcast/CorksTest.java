@@ -122,23 +122,6 @@ class CorksTest {
                 .sum();
     }
 
-    private static final class Hang implements Runnable, AutoCloseable {
-
-        final CompletableFuture<Boolean> begun = new CompletableFuture<>();
-        final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-
-        @Override
-        public void run() {
-            begun.complete(true);
-            ended.join();
-        }
-
-        @Override
-        public void close() {
-            ended.complete(true);
-        }
-    }
-
     /** Each would wait for seconds if the writing thread were not woken for the rest. */
     @Test
     void answers_that_are_larger_than_a_socket_takes_arrive_whole() {
