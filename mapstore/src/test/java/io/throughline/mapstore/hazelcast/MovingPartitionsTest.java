@@ -33,7 +33,7 @@ class MovingPartitionsTest {
     private final String cluster = UUID.randomUUID().toString();
     private final List<Node> nodes = new ArrayList<>();
     private final Hang hang = new Hang();
-    private final Node first = join();
+    private final Node first = join(new Config());
 
     @AfterEach
     void end() {
@@ -43,8 +43,7 @@ class MovingPartitionsTest {
 
     @Test
     void backups_wait_in_their_order_until_the_old_owner_knows_that_it_is_a_backup() {
-        first.partitionService.pauseMigration();
-        Node second = join();
+        Node second = join(new Config().setLiteMember(true));
         first.partitionService.setMigrationInterceptor(new MigrationInterceptor() {
             @Override
             public void onMigrationCommit(MigrationParticipant participant, MigrationInfo migration) {
@@ -53,7 +52,7 @@ class MovingPartitionsTest {
                 }
             }
         });
-        first.partitionService.resumeMigration();
+        var unused = CompletableFuture.runAsync(second.clusterService::promoteLocalLiteMember);
         assertThat(hang.begun).succeedsWithin(LONG);
         int key = keyOf(second);
         until(() -> !partition(second, key).isMigrating());
@@ -158,8 +157,8 @@ class MovingPartitionsTest {
         assertWaits(put(first, key, "written"));
     }
 
-    private Node join() {
-        Config config = new Config().setClusterName(cluster);
+    private Node join(Config config) {
+        config.setClusterName(cluster);
         config.getMapConfig("kv").setBackupCount(2);
         config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         var known = config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true);
@@ -180,7 +179,7 @@ class MovingPartitionsTest {
     }
 
     private Node joinAndShare() {
-        Node second = join();
+        Node second = join(new Config());
         until(() -> !second.partitionService
                         .getMemberPartitions(second.getThisAddress())
                         .isEmpty()
