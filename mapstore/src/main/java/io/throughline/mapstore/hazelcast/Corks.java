@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Corks {
 
+    static final String SERVICE_NAME = "throughline:corks";
+
     private final Node node;
     private final List<Cork> all = new CopyOnWriteArrayList<>();
 

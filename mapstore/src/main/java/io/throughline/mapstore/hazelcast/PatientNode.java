@@ -53,8 +53,10 @@ public final class PatientNode extends DefaultNodeContext {
 
     /** To be called some times a second. A stock member has nothing to check. */
     static void checkProgress(Node node) {
-        if (node.getNodeExtension() instanceof Network network) {
-            network.corks.checkProgress();
+        // Not by the node's extension, which JoinCheck wraps.
+        Corks corks = node.getNodeEngine().getServiceOrNull(Corks.SERVICE_NAME);
+        if (corks != null) {
+            corks.checkProgress();
         }
     }
 
@@ -71,14 +73,15 @@ public final class PatientNode extends DefaultNodeContext {
         }
 
         @Override
-        public void afterStart() {
-            super.afterStart();
+        public void beforeJoin() {
+            super.beforeJoin();
             node.partitionService.addLocalMigrationListener(new PromptMigrations(node));
         }
 
         @Override
         public Map<String, Object> createExtensionServices() {
             Map<String, Object> services = new HashMap<>(super.createExtensionServices());
+            services.put(Corks.SERVICE_NAME, corks);
             services.put(HeldBackups.SERVICE_NAME, backups);
             return services;
         }

@@ -9,10 +9,12 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
+import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +42,18 @@ class CorksTest {
     private String key;
 
     @BeforeAll
-    void start() {
+    void start() throws ReflectiveOperationException {
         owner = member(List.of());
+        // As JoinCheck does in every member of a grid.
+        NodeExtension own = node().getNodeExtension();
+        PrivateFields.set(
+                Node.class,
+                "nodeExtension",
+                node(),
+                Proxy.newProxyInstance(
+                        NodeExtension.class.getClassLoader(),
+                        new Class<?>[] {NodeExtension.class},
+                        (proxy, method, arguments) -> method.invoke(own, arguments)));
         List<String> address = List.of("127.0.0.1:" + node().getThisAddress().getPort());
         backup = member(address);
         ClientConfig config = new ClientConfig().setClusterName(cluster).setBackupAckToClientEnabled(false);
