@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Every PostgreSQL process works in its data folder, and Linux shows where a process works. */
 final class LinuxProcessTable implements ProcessTable {
@@ -17,10 +18,11 @@ final class LinuxProcessTable implements ProcessTable {
     @Override
     public List<Long> on(Path data) {
         List<Long> found = new ArrayList<>();
+        Set<String> places = places(data);
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(PROC, "[0-9]*")) {
             for (Path entry : entries) {
                 long pid = Long.parseLong(entry.getFileName().toString());
-                if (runsOn(data, pid)) {
+                if (worksIn(places, pid)) {
                     found.add(pid);
                 }
             }
@@ -32,11 +34,24 @@ final class LinuxProcessTable implements ProcessTable {
 
     @Override
     public boolean runsOn(Path data, long pid) {
+        return worksIn(places(data), pid);
+    }
+
+    /** How /proc shows that folder. */
+    private static Set<String> places(Path data) {
+        try {
+            String real = real(data);
+            return Set.of(real, real + DELETED);
+        } catch (IOException gone) {
+            return Set.of();
+        }
+    }
+
+    private static boolean worksIn(Set<String> places, long pid) {
         Path entry = PROC.resolve(Long.toString(pid));
         try {
             String place = Files.readSymbolicLink(entry.resolve("cwd")).toString();
-            String real = real(data);
-            return (place.equals(real) || place.equals(real + DELETED))
+            return places.contains(place)
                     && Files.readString(entry.resolve("comm")).strip().equals(NAME);
         } catch (IOException goneOrNotOurs) {
             return false;

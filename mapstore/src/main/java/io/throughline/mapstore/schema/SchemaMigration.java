@@ -1,5 +1,6 @@
 package io.throughline.mapstore.schema;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,9 +109,24 @@ public final class SchemaMigration {
     }
 
     private void migrateSchemas(ShardConfig shard) {
+        // Else each schema takes two new connections, whose processes read the catalogs anew.
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setPoolName(shard.name() + "-migration");
+            pool.setDataSource(connections.primaryOf(shard));
+            pool.setMinimumIdle(0);
+            pool.setConnectionTimeout(config.connections()
+                    .connectTimeout()
+                    .multipliedBy(shard.hosts().size())
+                    .plusSeconds(5)
+                    .toMillis());
+            migrateSchemas(shard, pool);
+        }
+    }
+
+    private void migrateSchemas(ShardConfig shard, DataSource owner) {
         SchemaHistory history = new SchemaHistory(
                 shard.name(),
-                connections.primaryOf(shard),
+                owner,
                 connections.credentials().user(),
                 config.database().credentials().user());
         history.migrateGrid();
