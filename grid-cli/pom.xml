@@ -10,10 +10,6 @@
   <name>Throughline command line</name>
   <description>The ./grid command.</description>
 
-  <properties>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId></dependency>

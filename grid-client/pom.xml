@@ -10,10 +10,6 @@
   <name>Throughline client</name>
   <description>The resilient map for Java: a short wait for the cache, then the shard itself.</description>
 
-  <properties>
-    <tests.forks>2</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.throughline</groupId>

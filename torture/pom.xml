@@ -10,6 +10,11 @@
   <name>Throughline torture</name>
   <description>Clients under real faults, and a checker of what they saw.</description>
 
+  <properties>
+    <!-- Searches of millions of states, for which the second compiler pays. -->
+    <tests.compiler/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>

@@ -9,7 +9,7 @@ RUN apt-get update \
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \
-    mvn --batch-mode --no-transfer-progress -Dmaven.test.skip=true -Dspotless.check.skip -pl bench -am package
+    mvn --batch-mode --no-transfer-progress -Dmaven.test.skip=true -pl bench -am package
 RUN install -d /jars && cp -r --parents grid-member/target/grid-member.jar grid-member/target/lib \
     bench/target/bench.jar bench/target/lib /jars
 
