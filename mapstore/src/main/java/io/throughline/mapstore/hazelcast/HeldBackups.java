@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * backup now. They wait until it has. Others are late, as a migration's messages are urgent and overtake them.
  *
  * <p><b>Invariants.</b> (1) A backup is acknowledged without being run only if this member has no copy of the partition, or a copy that
- * the sender made after that write. So no copy that could be promoted lacks an acknowledged write. (2) A partition's backups keep their
+ * the sender made after that write. So no copy that lacks a write acknowledges it. (2) A partition's backups keep their
  * order. (3) Whatever else doesn't fit within the backup timeout is Hazelcast's to drop.
  *
  * <p>Thread-safe.

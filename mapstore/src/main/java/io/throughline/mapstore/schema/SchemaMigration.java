@@ -114,6 +114,7 @@ public final class SchemaMigration {
             pool.setPoolName(shard.name() + "-migration");
             pool.setDataSource(connections.primaryOf(shard));
             pool.setMinimumIdle(0);
+            // Longer than the driver tries all hosts, so that a failure has its reason.
             pool.setConnectionTimeout(config.connections()
                     .connectTimeout()
                     .multipliedBy(shard.hosts().size())
