@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * @param queueLimit operations that may wait
  * @param batchLimit operations in one batch
- * @param batchesWaited under load the next batch fills for so many times as long as the last one took ({@link Pacer})
+ * @param batchesWaited under load the next batch fills for so many times as long as one usually takes ({@link Pacer})
  * @param closeTimeout how long closing waits for what is under way
  */
 public record LaneLimits(int queueLimit, int batchLimit, int batchesWaited, Duration closeTimeout) {
