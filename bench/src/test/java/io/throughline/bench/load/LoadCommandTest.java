@@ -78,6 +78,14 @@ final class LoadCommandTest {
     }
 
     @Test
+    void scripts_get_the_slowest_second() {
+        JsonNode puts = shortLoad(() -> {}, "--json").json().at("/load/puts");
+        assertThat(puts.path("slowestSecond").intValue()).isPositive();
+        assertThat(puts.path("slowestSecondP99Millis").doubleValue())
+                .isGreaterThanOrEqualTo(puts.path("p50Millis").doubleValue());
+    }
+
+    @Test
     void the_resilient_map_is_loaded_and_proven_like_a_plain_client() {
         JsonNode json = shortLoad(() -> {}, "--client", "resilient", "--json").json();
         assertThat(json.path("load").path("puts").path("succeeded").intValue()).isEqualTo(400);

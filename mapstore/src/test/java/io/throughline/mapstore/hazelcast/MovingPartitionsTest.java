@@ -33,6 +33,7 @@ class MovingPartitionsTest {
     private final String cluster = UUID.randomUUID().toString();
     private final List<Node> nodes = new ArrayList<>();
     private final Hang hang = new Hang();
+    private Duration backupTimeout = Duration.ofMinutes(10);
     private final Node first = join(new Config());
 
     @AfterEach
@@ -108,6 +109,22 @@ class MovingPartitionsTest {
     }
 
     @Test
+    void a_backup_that_never_fits_is_left_to_hazelcast_after_the_backup_timeout() throws Exception {
+        backupTimeout = Duration.ofMillis(100);
+        Node second = joinAndShare();
+        int key = keyOf(first);
+        swapReplicas(second, key, 0, 1);
+        var runner = executor(second)
+                .getPartitionOperationRunners()[partition(second, key).getPartitionId()];
+        long before = runner.executedOperationsCount();
+
+        var put = put(first, key, "written");
+
+        until(() -> runner.executedOperationsCount() > before);
+        assertWaits(put);
+    }
+
+    @Test
     void a_backup_that_has_moved_down_takes_what_was_sent_to_its_old_place() throws Exception {
         Node second = joinAndShare();
         int key = keyOf(first);
@@ -170,7 +187,7 @@ class MovingPartitionsTest {
                 .setProperty("hazelcast.partition.max.parallel.migrations", "1")
                 .setProperty("hazelcast.partition.table.send.interval", "600")
                 .setProperty("hazelcast.partition.backup.sync.interval", "600")
-                .setProperty("hazelcast.operation.backup.timeout.millis", "600000")
+                .setProperty("hazelcast.operation.backup.timeout.millis", Long.toString(backupTimeout.toMillis()))
                 .setProperty("hazelcast.operation.thread.count", "1"));
         member.getMap("kv").clear();
         Node node = ((HazelcastInstanceProxy) member).getOriginal().node;
