@@ -18,7 +18,9 @@ import io.throughline.mapstore.fixture.RowHistory;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -212,9 +214,9 @@ class HandedOverTest {
                 before.accept(grid);
                 Set<HazelcastInstance> earlier = owners(grid, keys);
                 CompletableFuture<Void> handing = CompletableFuture.runAsync(() -> handOver.accept(grid));
-                await().atMost(SOON).until(() -> moved(grid, keys, earlier).size() >= KEYS / 4);
-                List<String> moved = moved(grid, keys, earlier);
-                moved.forEach(key -> newer.add(put(grid.ownersOf(key).get(0), key, "new")));
+                Map<String, HazelcastInstance> moved = await().atMost(SOON)
+                        .until(() -> newOwners(grid, keys, earlier), found -> found.size() >= KEYS / 4);
+                moved.forEach((key, owner) -> newer.add(put(owner, key, "new")));
                 await().atMost(SOON)
                         .until(() -> waitingBackends(database).size() > 1
                                 || !rows(database, "new").isEmpty());
@@ -228,7 +230,7 @@ class HandedOverTest {
                 handing.get(60, TimeUnit.SECONDS);
                 assertThat(history.keysWrittenBy(hanging, "old"))
                         .as("what the hanging batch wrote")
-                        .containsAll(moved);
+                        .containsAll(moved.keySet());
                 assertThat(history.keysWrittenLateBy(hanging, "old", "new")).isEmpty();
             }
         }
@@ -248,11 +250,17 @@ class HandedOverTest {
         return keys.stream().flatMap(key -> grid.ownersOf(key).stream()).collect(Collectors.toSet());
     }
 
-    private static List<String> moved(EmbeddedGrid grid, List<String> keys, Set<HazelcastInstance> earlier) {
-        return keys.stream()
-                .filter(key -> grid.ownersOf(key).size() == 1
-                        && !earlier.contains(grid.ownersOf(key).get(0)))
-                .toList();
+    /** One look for each key: at the next it may be with a member that is still starting. */
+    private static Map<String, HazelcastInstance> newOwners(
+            EmbeddedGrid grid, List<String> keys, Set<HazelcastInstance> earlier) {
+        Map<String, HazelcastInstance> moved = new HashMap<>();
+        for (String key : keys) {
+            List<HazelcastInstance> owners = grid.ownersOf(key);
+            if (owners.size() == 1 && !earlier.contains(owners.get(0))) {
+                moved.put(key, owners.get(0));
+            }
+        }
+        return moved;
     }
 
     private static double waitingStores(EmbeddedGrid grid) {
