@@ -140,10 +140,9 @@ class WriteThroughTest {
     /** That protects the members, and a putAll waits for its turn meanwhile. */
     @Test
     void a_flood_of_lone_puts_is_refused_at_once() throws Exception {
-        List<String> keys = grid.keysOn(grid.member(0), "shard-1", "flood-", 60);
-        List<String> flood = keys.subList(0, 40);
+        List<String> flood = grid.keysOn(grid.member(0), "shard-1", "flood-", 40);
         Map<String, String> together = new HashMap<>();
-        keys.subList(40, 60).forEach(key -> together.put(key, "together"));
+        grid.keysOn(grid.member(0), "shard-1", "together-", 20).forEach(key -> together.put(key, "together"));
         List<Node> standbys = database.shards().shard("shard-1").standbys();
         standbys.forEach(database.shards()::pause); // so that no commit ends
         CompletableFuture<Void> putAll;
