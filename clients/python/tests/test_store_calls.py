@@ -76,6 +76,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
 def test_a_call_loads_and_stores_as_documented(
     kv: BlockingMap, key: str, counts: Counts, call: Call, outcomes: dict[str, tuple[Any, int, int]], state: str
 ):
+    kv.evict_all()  # a backup loads an earlier test's entry that expires just while remove_all looks at it
     if state != ABSENT:
         kv.set(key, "old", ttl=60)
     if state == COLD:

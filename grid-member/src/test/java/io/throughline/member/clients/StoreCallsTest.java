@@ -177,7 +177,8 @@ class StoreCallsTest {
         String cold = grid.freshKey();
         String warm = grid.freshKey();
         kv.set(cold, "old");
-        kv.evict(cold);
+        // Other tests' entries too: a backup loads one that expires just while a removeAll looks at it.
+        kv.evictAll();
 
         assertThat(outcome(documented.call(), grid.freshKey())).isEqualTo(documented.absent());
         assertThat(outcome(documented.call(), cold)).isEqualTo(documented.cold());
