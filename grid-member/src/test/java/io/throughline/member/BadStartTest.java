@@ -106,6 +106,16 @@ class BadStartTest {
     }
 
     @Test
+    void a_setting_that_the_cluster_has_otherwise_is_named() throws IOException {
+        edit(
+                "hazelcast.yaml",
+                "  network:\n",
+                "  partition-group: {enabled: true, group-type: HOST_AWARE}\n  network:\n");
+
+        refuses(settings(null, 0), ExitCode.START_REFUSED, "partition groups", "HOST_AWARE", "hazelcast.yaml");
+    }
+
+    @Test
     void a_shard_that_no_one_serves_is_refused_and_named() throws IOException {
         Files.writeString(
                 config.resolve("throughline.yaml"),

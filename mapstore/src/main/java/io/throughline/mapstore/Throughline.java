@@ -36,6 +36,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +61,8 @@ public final class Throughline implements AutoCloseable {
     private static final Duration UNKNOWN_WRITERS_WATCHED = Duration.ofSeconds(8);
 
     private static final String REASON_OF_REFUSAL = "Reason of failure for node join: ";
+    private static final Pattern MISMATCH =
+            Pattern.compile("A Configuration mismatch was detected: (.*) Node is going to shutdown");
 
     private static final Logger log = LoggerFactory.getLogger(Throughline.class);
 
@@ -165,12 +169,19 @@ public final class Throughline implements AutoCloseable {
         }
     }
 
-    /** Why a cluster turned this member away stands in Hazelcast's log only ({@code BeforeJoinCheckFailureOp}, 5.7). */
+    /** Why a cluster turned this member away stands in Hazelcast's log only ({@code BeforeJoinCheckFailureOp} and {@code ConfigMismatchOp}, 5.7). */
     private void noteRefusal(LogRecord line) {
         String text = String.valueOf(line.getMessage());
         int reason = text.indexOf(REASON_OF_REFUSAL);
+        Matcher mismatch = MISMATCH.matcher(text);
         if (reason >= 0) {
             turnedAway = text.substring(reason + REASON_OF_REFUSAL.length());
+        } else if (mismatch.find()) {
+            turnedAway =
+                    "the cluster that this member found has other settings (expected: its own, found: this member's): "
+                            + mismatch.group(1)
+                            + ". Give hazelcast.yaml the same, or correct join in it; a cluster-name of its own keeps a grid apart from"
+                            + " its neighbours";
         }
     }
 
