@@ -3,6 +3,9 @@ package io.throughline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.folder.GridDirectory;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
@@ -36,7 +40,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** One start in which much goes wrong: a port is taken, and a member ends before it joins, and is then taken for dead. */
+/**
+ * One start in which much goes wrong: ports are taken, one by a member of another grid, and a member ends before it joins, and is then
+ * taken for dead.
+ */
 @ExtendWith(Grids.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(Grids.OWN)
@@ -53,6 +60,7 @@ class StartTest {
     private final ServerSocket takenLate = unbound();
     private final Launcher launcher;
     private final LocalGrid grid;
+    private HazelcastInstance neighbour;
 
     StartTest(Launcher launcher) {
         this.launcher = launcher;
@@ -89,18 +97,19 @@ class StartTest {
         return LocalGrid.start(LocalGridConfig.in(directory.path())
                 .withShards(1)
                 .withHeap("256m")
-                .withSite(new EndsSecondMemberTwice())
+                .withSite(new Mishaps())
                 .withProgress((place, step) -> steps.add(place + " " + step)));
     }
 
-    /**
-     * Its first JVM doesn't start, when the first member can't be ready without it. Then its first registration is fenced already,
-     * as by others who didn't hear it on a busy machine.
-     */
-    private final class EndsSecondMemberTwice implements MemberSite {
+    /** One before each start of the first member. The second one's first JVM doesn't start, and the first can't be ready without it. */
+    private final class Mishaps implements MemberSite {
 
+        private final Iterator<Runnable> beforeFirstMember = List.<Runnable>of(
+                        StartTest.this::takeFirstMembersPort,
+                        StartTest.this::giveSecondMembersPortToAnotherGrid,
+                        StartTest.this::fenceSecondMemberOnce)
+                .iterator();
         private boolean begun;
-        private boolean prepared;
 
         @Override
         public void furnish(int number, MemberProcessBuilder member) {
@@ -110,36 +119,60 @@ class StartTest {
                     member.jvmOption("-XX:NoSuchOption");
                 }
                 begun = true;
-                return;
+            } else if (beforeFirstMember.hasNext()) {
+                beforeFirstMember.next().run();
             }
-            if (prepared) {
-                return;
-            }
-            prepared = true;
-            takeFirstMembersPort();
-            PGSimpleDataSource shard = new PGSimpleDataSource();
-            shard.setURL("jdbc:postgresql://"
-                    + LocalShards.describe(directory.postgres())
-                            .shards()
-                            .get(0)
-                            .primary()
-                            .address()
-                    + "/throughline");
-            shard.setUser("postgres");
-            shard.setPassword(Secrets.read(directory.postgres().resolve("secrets/postgres.password")));
-            try (Connection connection = shard.getConnection();
-                    Statement statement = connection.createStatement()) {
-                statement.execute("""
-                        CREATE FUNCTION fence_first() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-                            NEW.fenced := NEW.address LIKE '%%:%d'
-                                AND NOT EXISTS (SELECT FROM throughline.writer WHERE address = NEW.address);
-                            RETURN NEW;
-                        END $$;
-                        CREATE TRIGGER fence_first BEFORE INSERT ON throughline.writer
-                            FOR EACH ROW EXECUTE FUNCTION fence_first()""".formatted(FREE));
-            } catch (SQLException e) {
-                throw new IllegalStateException(e);
-            }
+        }
+    }
+
+    private int portOf(int number) {
+        return Integer.parseInt(
+                directory.existingState().memberAddresses().get(number - 1).replaceFirst(".*:", ""));
+    }
+
+    private void takeFirstMembersPort() {
+        try {
+            takenLate.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), portOf(1)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** As a member within an application, which takes the first port that nobody listens on. It turns the first member away. */
+    private void giveSecondMembersPortToAnotherGrid() {
+        Config config = new Config().setClusterName("throughline");
+        config.getNetworkConfig().setPort(FREE).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+        config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true);
+        config.setProperty("hazelcast.socket.bind.any", "false");
+        config.setProperty("hazelcast.wait.seconds.before.join", "0");
+        config.setProperty("hazelcast.phone.home.enabled", "false");
+        neighbour = Hazelcast.newHazelcastInstance(config);
+    }
+
+    /** Its first registration is fenced already, as by others who didn't hear it on a busy machine. */
+    private void fenceSecondMemberOnce() {
+        PGSimpleDataSource shard = new PGSimpleDataSource();
+        shard.setURL("jdbc:postgresql://"
+                + LocalShards.describe(directory.postgres())
+                        .shards()
+                        .get(0)
+                        .primary()
+                        .address()
+                + "/throughline");
+        shard.setUser("postgres");
+        shard.setPassword(Secrets.read(directory.postgres().resolve("secrets/postgres.password")));
+        try (Connection connection = shard.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    CREATE FUNCTION fence_first() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                        NEW.fenced := NEW.address LIKE '%%:%d'
+                            AND NOT EXISTS (SELECT FROM throughline.writer WHERE address = NEW.address);
+                        RETURN NEW;
+                    END $$;
+                    CREATE TRIGGER fence_first BEFORE INSERT ON throughline.writer
+                        FOR EACH ROW EXECUTE FUNCTION fence_first()""".formatted(portOf(2)));
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -159,6 +192,7 @@ class StartTest {
         grid.close();
         taken.close();
         takenLate.close();
+        neighbour.getLifecycleService().terminate();
         directory.delete();
         Files.delete(home);
     }
@@ -172,30 +206,24 @@ class StartTest {
                 .anyMatch(step -> step.startsWith("member-2 ") && step.endsWith("; starts again, 2 of 3"));
     }
 
-    private void takeFirstMembersPort() {
-        String address = directory.existingState().memberAddresses().get(0);
-        try {
-            takenLate.bind(new InetSocketAddress(
-                    InetAddress.getLoopbackAddress(), Integer.parseInt(address.replaceFirst(".*:", ""))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Test
+    void a_member_whose_port_is_taken_before_it_listens_moves_too() {
+        assertThat(portOf(1)).isNotEqualTo(takenLate.getLocalPort());
     }
 
     @Test
-    void a_member_whose_port_is_taken_before_it_listens_moves_too() {
-        assertThat(steps)
-                .anyMatch(step -> step.startsWith(
-                        "member-1 port " + takenLate.getLocalPort() + " is taken by another program; moves"));
-        assertThat(grid.member("member-1").address()).isNotEqualTo("127.0.0.1:" + takenLate.getLocalPort());
+    void a_member_whose_port_another_grid_takes_moves_although_another_member_is_the_one_that_ends() {
+        assertThat(portOf(2)).isNotEqualTo(FREE);
     }
 
     @Test
     void only_the_member_whose_port_is_taken_moves_and_that_is_said() {
-        assertThat(steps)
-                .anyMatch(step -> step.startsWith(
-                        "member-1 port " + taken.getLocalPort() + " is taken by another program; moves"))
-                .noneMatch(step -> step.startsWith("member-2 port"));
-        assertThat(grid.member("member-2").address()).isEqualTo("127.0.0.1:" + FREE);
+        assertThat(steps.stream()
+                        .filter(step -> step.contains(" is taken by another program; moves to "))
+                        .map(step -> step.replaceFirst(" is taken.*", "")))
+                .containsExactly(
+                        "member-1 port " + taken.getLocalPort(),
+                        "member-1 port " + takenLate.getLocalPort(),
+                        "member-2 port " + FREE);
     }
 }

@@ -72,11 +72,15 @@ public final class GridStart {
             try {
                 return start(new GridParts(directory, lock, claims, shards, members));
             } catch (MemberNotReadyException e) {
-                if (left == 0 || e.exitStatus().orElse(0) != io.throughline.member.ExitCode.PORT_IN_USE.status()) {
+                members.stopAll();
+                // A member of another grid on one's port ends whoever asks it to be let in, before that one is even
+                // started.
+                boolean taken = e.exitStatus().orElse(0) == io.throughline.member.ExitCode.PORT_IN_USE.status()
+                        || claims.anyInUse();
+                if (left == 0 || !taken) {
                     throw e;
                 }
-                // Another program took the port after it was found free. Its member moves, and all get to know it.
-                members.stopAll();
+                // Another program took a port after it was found free. Its member moves, and all get to know it.
                 claims.close();
             }
         }

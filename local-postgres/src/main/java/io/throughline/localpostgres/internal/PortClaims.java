@@ -75,6 +75,11 @@ public final class PortClaims implements AutoCloseable {
         }
     }
 
+    /** Whether somebody listens on a claimed port: a claim keeps off only those who ask for one. */
+    public synchronized boolean anyInUse() {
+        return !claims.keySet().stream().allMatch(PortClaims::isFree);
+    }
+
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
