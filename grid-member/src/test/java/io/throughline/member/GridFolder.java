@@ -48,12 +48,16 @@ record GridFolder(Path path, List<Integer> memberPorts) {
 
     void writeConfig(MemberConfig config) {
         Path throughlineYaml = config.directory().resolve("throughline.yaml");
+        // For members within applications. From 5701 on they would take a port of a ./grid that another module's tests
+        // are starting.
+        String hazelcastYaml = HazelcastYaml.forMembers(config.members(), throughlineYaml)
+                .replace("port: 5701", "port: " + FreePorts.take(1).get(0));
         try {
             Files.createDirectories(config.directory());
             Files.writeString(throughlineYaml, throughlineYaml(config.database(), config.shards()));
             Files.writeString(
                     config.directory().resolve("hazelcast.yaml"),
-                    config.change().apply(HazelcastYaml.forMembers(config.members(), throughlineYaml)));
+                    config.change().apply(hazelcastYaml));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -31,7 +31,7 @@ class StartErrorsTest {
 
     /** Classes that run beside this one take the first ports that are free, and must leave those that this one remembers. */
     private static final int FIRST_PORT =
-            15_000 + (int) (ProcessHandle.current().pid() % 100) * 10;
+            16_000 + (int) (ProcessHandle.current().pid() % 100) * 10;
 
     @BeforeAll
     static void makeAShard() {

@@ -3,6 +3,7 @@ package io.throughline.spring;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.TemporaryFolder;
+import io.throughline.member.FreePorts;
 import io.throughline.member.HazelcastYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +25,7 @@ final class GridOfOne implements AutoCloseable {
     @EnableAutoConfiguration
     static class MemberApplication {}
 
-    /** Below those that the system gives to connections; another for each build on this machine. */
-    private static final int PORT = 20_000 + (int) (ProcessHandle.current().pid() % 10_000);
+    private static final int PORT = FreePorts.take(1).get(0);
 
     private final Path folder = TemporaryFolder.create("throughline-spring-");
     private final LocalShards shards;
