@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -58,9 +59,9 @@ class StartTest {
     private final List<String> steps = new CopyOnWriteArrayList<>();
     private final ServerSocket taken = takePort();
     private final ServerSocket takenLate = unbound();
+    private final List<HazelcastInstance> neighbours = new ArrayList<>();
     private final Launcher launcher;
     private final LocalGrid grid;
-    private HazelcastInstance neighbour;
 
     StartTest(Launcher launcher) {
         this.launcher = launcher;
@@ -146,7 +147,7 @@ class StartTest {
         config.setProperty("hazelcast.socket.bind.any", "false");
         config.setProperty("hazelcast.wait.seconds.before.join", "0");
         config.setProperty("hazelcast.phone.home.enabled", "false");
-        neighbour = Hazelcast.newHazelcastInstance(config);
+        neighbours.add(Hazelcast.newHazelcastInstance(config));
     }
 
     /** Its first registration is fenced already, as by others who didn't hear it on a busy machine. */
@@ -192,7 +193,7 @@ class StartTest {
         grid.close();
         taken.close();
         takenLate.close();
-        neighbour.getLifecycleService().terminate();
+        neighbours.forEach(HazelcastInstance::shutdown);
         directory.delete();
         Files.delete(home);
     }
