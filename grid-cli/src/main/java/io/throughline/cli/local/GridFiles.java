@@ -3,6 +3,7 @@ package io.throughline.cli.local;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.GridConfigException;
@@ -17,12 +18,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Writes the configuration of a grid's members. In throughline.yaml the number of members and the addresses are renewed
- * at each start, between two marks; what stands outside of them, and all of hazelcast.yaml, is written once and then the
- * user's.
+ * at each start, between two marks; what stands outside of them is written once and then the user's. So is
+ * hazelcast.yaml, but for the address of a member that moves.
  */
 public final class GridFiles {
 
@@ -80,13 +82,26 @@ public final class GridFiles {
                             + " owner's password." + renewed
                             + "migration: {password-file: ../postgres/secrets/throughline_owner.password}\n"
                             + yours.above() + yours.below());
-            if (!Files.exists(directory.hazelcastYaml())) {
+            if (Files.exists(directory.hazelcastYaml())) {
+                followMoves(members);
+            } else {
                 Files.writeString(
                         directory.hazelcastYaml(), HazelcastYaml.forMembers(members, directory.throughlineYaml()));
             }
             Files.writeString(clientYaml(), HazelcastYaml.forClientsOf(members));
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, directory.config() + " can't be written: " + e, e);
+        }
+    }
+
+    /** Applications and added members find the grid by hazelcast.yaml, and at an old address may find another grid. */
+    private void followMoves(List<String> members) throws IOException {
+        List<String> before = directory.state().map(GridState::memberAddresses).orElse(List.of());
+        Path file = directory.hazelcastYaml();
+        for (int index = 0; index < Math.min(before.size(), members.size()); index++) {
+            if (!before.get(index).equals(members.get(index))) {
+                replace(file, decoded(file).replaceAll(Pattern.quote(before.get(index)) + "\\b", members.get(index)));
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Role;
 import io.throughline.localpostgres.Shard;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a start makes of a throughline.yaml that its user has saved. */
+/** What a start makes of the files that its user has saved. */
 class GridFilesTest {
 
     @TempDir
@@ -72,6 +73,26 @@ class GridFilesTest {
             assertThat(read().shards().get(0).hosts().toString()).contains("5801");
         }
         assertThat(settings).content().isEqualTo(text.replace("5701", "5801").stripTrailing());
+    }
+
+    @Test
+    void hazelcast_yaml_gets_the_address_of_a_member_that_has_moved_and_keeps_the_rest() throws IOException {
+        GridDirectory directory = GridDirectory.at(folder);
+        new GridState(
+                        GridState.Phase.STOPPED,
+                        1,
+                        List.of(new GridState.Member("member-1", "127.0.0.1:5701", "", 0)),
+                        List.of())
+                .write(directory.stateFile());
+        String text = Files.readString(directory.hazelcastYaml())
+                .replace("- 127.0.0.1:5701", "- 127.0.0.1:5701 # Größe\n          - 127.0.0.1:57010");
+        Files.writeString(directory.hazelcastYaml(), "\uFEFF" + text.replace("\n", "\r\n"), UTF_16LE);
+
+        start(5801);
+
+        assertThat(directory.hazelcastYaml())
+                .content(UTF_8)
+                .isEqualTo(text.replace("127.0.0.1:5701 #", "127.0.0.1:5801 #"));
     }
 
     @Test
