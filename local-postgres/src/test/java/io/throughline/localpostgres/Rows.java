@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import org.postgresql.util.PSQLState;
 
 /** A table of one test, and connections that find the primary as an application does. */
 final class Rows {
@@ -68,6 +69,11 @@ final class Rows {
                 ResultSet rows = statement.executeQuery("SELECT id FROM " + table)) {
             while (rows.next()) {
                 ids.add(rows.getLong(1));
+            }
+        } catch (SQLException e) {
+            // A standby that has yet to replay the table has no rows. A wait for them would end at an exception.
+            if (!PSQLState.UNDEFINED_TABLE.getState().equals(e.getSQLState())) {
+                throw e;
             }
         }
         return ids;

@@ -13,12 +13,11 @@ import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.RowWrite;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,12 +37,12 @@ class StackedStoresTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<Integer> heights = Collections.synchronizedList(new ArrayList<>());
+    private final List<Integer> heights = new CopyOnWriteArrayList<>();
     private volatile int weight = 1;
     private volatile boolean noThreads;
     private final Set<String> onTheirWay = ConcurrentHashMap.newKeySet();
     private final AtomicInteger cutOffs = new AtomicInteger();
-    private final List<List<String>> batches = Collections.synchronizedList(new ArrayList<>());
+    private final List<List<String>> batches = new CopyOnWriteArrayList<>();
     private final Semaphore mayEnd = new Semaphore(0);
     private final CountDownLatch firstBegan = new CountDownLatch(1);
     private final Map<String, Thread> threadsOfStores = new ConcurrentHashMap<>();

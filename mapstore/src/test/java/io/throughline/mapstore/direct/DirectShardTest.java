@@ -256,23 +256,17 @@ class DirectShardTest {
 
     @Test
     void without_replication_a_direct_write_is_refused() {
-        String before = database.query(SHARD, "SHOW synchronous_standby_names").get(0);
         put("guard", "before");
-        replication("''");
+        database.standbyNames(SHARD, "");
         try {
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThatThrownBy(() -> put("guard", "alone"))
-                            .isInstanceOf(RefusedException.class)
-                            .hasMessageContaining("NOT_REPLICATED"));
+            assertThatThrownBy(() -> put("guard", "alone"))
+                    .isInstanceOf(RefusedException.class)
+                    .hasMessageContaining("NOT_REPLICATED");
+            assertThat(row("value", "guard")).isEqualTo("before");
         } finally {
-            replication("'" + before + "'");
+            database.restoreStandbyNames(SHARD);
         }
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> put("guard", "again"));
-    }
-
-    private void replication(String names) {
-        database.execute(SHARD, "ALTER SYSTEM SET synchronous_standby_names = " + names);
-        database.execute(SHARD, "SELECT pg_reload_conf()");
+        assertThat(put("guard", "again")).isEqualTo(DirectOutcome.APPLIED);
     }
 
     /** While the standbys are restarted, say: a pause, and no error. */

@@ -2,7 +2,6 @@ package io.throughline.mapstore.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.binaries.Platform;
@@ -19,7 +18,6 @@ import java.net.Socket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -94,26 +92,11 @@ class InspectionTest {
         String standby = database.query("shard-1", "SELECT quote_ident(min(application_name)) FROM pg_stat_replication")
                 .get(0);
         try {
-            set("ALTER SYSTEM SET " + name + " = '" + value.replace("ONE", standby) + "'");
+            database.alterSystem("shard-1", "SET " + name + " = '" + value.replace("ONE", standby) + "'");
             assertOnly(level, check, text, wrong(config));
         } finally {
-            set("ALTER SYSTEM RESET " + name);
+            database.alterSystem("shard-1", "RESET " + name);
         }
-    }
-
-    private static void set(String change) {
-        String before = database.query("shard-1", "SELECT pg_conf_load_time()").get(0);
-        database.execute("shard-1", change);
-        database.execute("shard-1", "SELECT pg_reload_conf()");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> !database.query("shard-1", "SELECT pg_conf_load_time()")
-                        .get(0)
-                        .equals(before));
-        // Those that send to the standbys read it a moment later.
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> database.query("shard-1", """
-                        SELECT bool_and(sync_state = 'async') = (current_setting('synchronous_standby_names') = '')
-                        FROM pg_stat_replication""").get(0).equals("t"));
     }
 
     @ParameterizedTest

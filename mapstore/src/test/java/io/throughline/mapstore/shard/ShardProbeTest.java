@@ -34,12 +34,10 @@ class ShardProbeTest {
 
     private GridDatabase database;
     private ShardPool pool;
-    private String quorum;
 
     @BeforeEach
     void open(GridDatabase gridDatabase) {
         database = gridDatabase;
-        quorum = database.query(SHARD, "SHOW synchronous_standby_names").get(0);
         GridConfig config = database.config();
         pool = new ShardPool(
                 SHARD,
@@ -53,13 +51,8 @@ class ShardProbeTest {
 
     @AfterEach
     void restore() {
-        standbyNames(quorum);
+        database.restoreStandbyNames(SHARD);
         pool.close();
-    }
-
-    private void standbyNames(String names) {
-        database.execute(SHARD, "ALTER SYSTEM SET synchronous_standby_names = '" + names.replace("'", "''") + "'");
-        database.execute(SHARD, "SELECT pg_reload_conf()");
     }
 
     @Test
@@ -88,7 +81,7 @@ class ShardProbeTest {
     /** As pg_basebackup does it: PostgreSQL takes its word for a standby's. */
     @Test
     void a_standby_that_is_being_cloned_does_not() throws SQLException {
-        standbyNames("ANY 1 (a_clone)");
+        database.standbyNames(SHARD, "ANY 1 (a_clone)");
         try (Connection clone = replicating("a_clone");
                 PGReplicationStream wal = temporarySlot(clone)) {
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {

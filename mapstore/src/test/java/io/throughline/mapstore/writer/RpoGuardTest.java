@@ -34,13 +34,11 @@ class RpoGuardTest {
 
     private GridDatabase database;
     private EmbeddedGrid grid;
-    private String quorum;
     private String key;
 
     @BeforeAll
     void start(GridDatabase gridDatabase) {
         database = gridDatabase;
-        quorum = database.query("shard-1", "SHOW synchronous_standby_names").get(0);
         grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {on-degraded: refuse}\n");
         key = grid.keyOn(grid.member(0), "shard-1");
     }
@@ -55,7 +53,7 @@ class RpoGuardTest {
     @AfterEach
     void restore() {
         standbys().forEach(database.shards()::resume);
-        standbyNames(quorum);
+        database.restoreStandbyNames("shard-1");
     }
 
     @AfterAll
@@ -65,15 +63,6 @@ class RpoGuardTest {
 
     private List<Node> standbys() {
         return database.shards().shard("shard-1").standbys();
-    }
-
-    private void standbyNames(String names) {
-        database.execute("shard-1", "ALTER SYSTEM SET synchronous_standby_names = '" + names.replace("'", "''") + "'");
-        database.execute("shard-1", "SELECT pg_reload_conf()");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> database.query("shard-1", "SHOW synchronous_standby_names")
-                        .get(0)
-                        .equals(names));
     }
 
     private List<String> row() {
@@ -88,7 +77,7 @@ class RpoGuardTest {
 
     @Test
     void while_replication_is_off_a_put_is_refused_and_reads_go_on() {
-        standbyNames("");
+        database.standbyNames("shard-1", "");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThatThrownBy(() -> grid.kv().set(key, "during"))
                         .hasMessageContaining("[REFUSED NOT_REPLICATED]")
@@ -97,7 +86,7 @@ class RpoGuardTest {
         grid.kv().evict(key);
         assertThat(grid.kv().get(key)).isEqualTo("before");
 
-        standbyNames(quorum);
+        database.restoreStandbyNames("shard-1");
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .untilAsserted(() -> grid.kv().set(key, "after"));
@@ -107,7 +96,7 @@ class RpoGuardTest {
     @Test
     void a_commit_released_by_emptying_the_standby_names_is_not_acknowledged() {
         CompletableFuture<Void> put = putThatWaitsForStandbys("during");
-        standbyNames("");
+        database.standbyNames("shard-1", "");
         assertUnknown(() -> put.get(10, TimeUnit.SECONDS));
         assertThat(row()).as("committed on the primary, and so in doubt").containsExactly("during");
         await().atMost(Duration.ofMinutes(1))
@@ -179,7 +168,7 @@ class RpoGuardTest {
     @Test
     void whoever_chooses_availability_gets_a_warning_instead(GridDatabase another) {
         try (EmbeddedGrid available = EmbeddedGrid.start(another, 1, yaml -> yaml + "write: {on-degraded: warn}\n")) {
-            standbyNames("");
+            database.standbyNames("shard-1", "");
             available.kv().set(key, "on one machine");
             assertThat(another.query("shard-1", "SELECT value FROM kv.entries WHERE key = '" + key + "'"))
                     .containsExactly("on one machine");
