@@ -29,9 +29,11 @@ public final class RunningMembers {
     private static final String PREFIX = "member-";
 
     /**
-     * With fewer cores than members the second compiler takes them from the puts of a new grid, for minutes (docs/performance.md).
+     * With fewer cores than members the second compiler takes them from the puts of a new grid, for minutes. The first is
+     * cheap, so it gets a method after 60 calls instead of 200 (docs/performance.md).
      */
-    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+    private static final List<String> QUICK_COMPILER =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=0.3");
 
     private static final Duration LOOK_FOR = Duration.ofSeconds(1);
     private static final long LOOK_EVERY_NANOS = 20_000_000L;
@@ -195,9 +197,8 @@ public final class RunningMembers {
                 .members(addresses)
                 .heap(config.heap());
         JvmFlags.sharingCores(ports.size()).forEach(builder::jvmOption);
-        if (Runtime.getRuntime().availableProcessors() < ports.size()) {
-            builder.jvmOption(QUICK_COMPILER);
-        }
+        compiler(Runtime.getRuntime().availableProcessors(), ports.size(), config.jvmOptions())
+                .forEach(builder::jvmOption);
         String archive = System.getProperty("throughline.archive", "");
         if (!archive.isEmpty()) {
             builder.sharedArchive(Path.of(archive));
@@ -207,6 +208,12 @@ public final class RunningMembers {
         MemberProcess member = builder.start();
         processes.put(index, member);
         return member;
+    }
+
+    /** Whoever chooses the compilers gets their own thresholds: the scaling would have the second one go by fewer calls too. */
+    static List<String> compiler(int cores, int members, List<String> usersOptions) {
+        boolean chosen = usersOptions.stream().anyMatch(option -> option.startsWith("-XX:TieredStopAtLevel="));
+        return cores < members && !chosen ? QUICK_COMPILER : List.of();
     }
 
     /** As they are now; those that were not yet started without a process. */
