@@ -47,7 +47,7 @@ def test_a_ttl_of_0_is_the_map_s_own(kv: BlockingMap, key: str):
 
 def test_put_transient_is_forgotten_with_its_ttl(kv: BlockingMap, key: str, shards: Shards):
     kv.set(key, "kept")
-    kv.put_transient(key, "forgotten", ttl=1)
+    kv.put_transient(key, "forgotten", ttl=4)  # one second ends with the current one, which may be at once
     assert kv.get(key) == "forgotten"
     shards.assert_row("kv", key, "kept")
     await_gone(kv, key)

@@ -67,7 +67,7 @@ class ExpiryTest {
     @Test
     void put_transient_is_forgotten_with_its_ttl() {
         kv.set(key, "kept");
-        kv.putTransient(key, "forgotten", 1, TimeUnit.SECONDS);
+        kv.putTransient(key, "forgotten", 4, TimeUnit.SECONDS);
 
         assertThat(kv.get(key)).isEqualTo("forgotten");
         rows.assertRow("kv", key, "kept");
@@ -77,9 +77,9 @@ class ExpiryTest {
 
     @Test
     void a_locked_entry_stays_until_it_is_unlocked() {
-        kv.set(key, "locked", 1, TimeUnit.SECONDS);
-        kv.lock(key);
+        kv.lock(key); // first, as a TTL of one second ends with the current one, which may be at once
         try {
+            kv.set(key, "locked", 1, TimeUnit.SECONDS);
             String other = grid.freshKey();
             kv.set(other, "not locked", 2, TimeUnit.SECONDS);
             Memory.awaitGone(kv, other);
