@@ -11,14 +11,15 @@ from shards import Shards
 
 
 def test_after_the_ttl_a_get_refills_from_the_shard(kv: BlockingMap, key: str, shards: Shards, counts: Counts):
+    sent = time.monotonic()
     kv.set(key, "put")
     written = time.monotonic()
     shards.overwrite("kv", key, "changed by SQL")
 
     assert counts.during(lambda: kv.get(key)) == ("put", Traffic(stores=0, loads=0)), "memory served it"
     await_gone(kv, key)
-    # Hazelcast keeps time in whole seconds.
-    assert TTL_SECONDS - 1 <= time.monotonic() - written <= TTL_SECONDS + 2
+    # Hazelcast keeps time in whole seconds, from some moment within the set.
+    assert sent + TTL_SECONDS - 1 <= time.monotonic() <= written + TTL_SECONDS + 2
     assert len(shards.rows("kv", key)) == 1
 
     assert counts.during(lambda: kv.get(key)) == ("changed by SQL", Traffic(stores=0, loads=1)), "the shard served it"

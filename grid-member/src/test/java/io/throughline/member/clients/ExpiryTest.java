@@ -30,17 +30,18 @@ class ExpiryTest {
         String given0 = grid.freshKey();
         kv.set(given0, "put", 0, TimeUnit.SECONDS);
         rows.overwrite("kv", given0, "changed by SQL");
+        long sent = System.nanoTime();
         kv.set(key, "put");
         long written = System.nanoTime();
         rows.overwrite("kv", key, "changed by SQL");
 
         assertThat(trafficOfAGet("put")).as("memory serves it").isEqualTo(new Traffic(0, 0));
         Memory.awaitGone(kv, key);
-        // Hazelcast keeps time in whole seconds.
-        assertThat(System.nanoTime() - written)
+        // Hazelcast keeps time in whole seconds, from some moment within the set.
+        assertThat(System.nanoTime() - sent)
                 .isBetween(
                         Memory.TTL.minusSeconds(1).toNanos(),
-                        Memory.TTL.plusSeconds(3).toNanos());
+                        Memory.TTL.plusSeconds(3).toNanos() + written - sent);
 
         assertThat(trafficOfAGet("changed by SQL")).as("the shard serves it").isEqualTo(new Traffic(0, 1));
         assertThat(trafficOfAGet("changed by SQL")).as("memory again").isEqualTo(new Traffic(0, 0));
