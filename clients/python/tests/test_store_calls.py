@@ -47,8 +47,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
     ),
     ("delete", lambda kv, key: kv.delete(key), {ABSENT: (None, 1, 0), COLD: (None, 1, 0), WARM: (None, 1, 0)}),
     ("evict", lambda kv, key: kv.evict(key), {ABSENT: (False, 0, 0), COLD: (False, 0, 0), WARM: (True, 0, 0)}),
-    # On a key that isn't in memory, each of the three copies looks it up.
-    ("set_ttl", lambda kv, key: kv.set_ttl(key, 3), {ABSENT: (False, 0, 3), COLD: (True, 1, 3), WARM: (True, 1, 0)}),
+    ("set_ttl", lambda kv, key: kv.set_ttl(key, 3), {ABSENT: (False, 0, 1), COLD: (True, 0, 1), WARM: (True, 0, 1)}),
     ("put_transient", lambda kv, key: kv.put_transient(key, "new"), {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 0, 0)}),
     ("lock", lambda kv, key: kv.lock(key) or kv.unlock(key), {ABSENT: (None, 0, 0), COLD: (None, 0, 0), WARM: (None, 0, 0)}),
     # What asks memory alone.
@@ -76,7 +75,7 @@ CALLS: list[tuple[str, Call, dict[str, tuple[Any, int, int]]]] = [
 def test_a_call_loads_and_stores_as_documented(
     kv: BlockingMap, key: str, counts: Counts, call: Call, outcomes: dict[str, tuple[Any, int, int]], state: str
 ):
-    kv.evict_all()  # a backup loads an earlier test's entry that expires just while remove_all looks at it
+    kv.evict_all()
     if state != ABSENT:
         kv.set(key, "old", ttl=60)
     if state == COLD:
@@ -107,11 +106,11 @@ def test_size_and_values_count_what_is_in_memory(kv: BlockingMap, key: str):
     assert kv.contains_key(key)
 
 
-def test_set_ttl_writes_the_cached_value_back(kv: BlockingMap, key: str, shards: Shards):
+def test_set_ttl_leaves_the_row_as_it_is(kv: BlockingMap, key: str, shards: Shards):
     kv.set(key, "cached")
     shards.overwrite("kv", key, "changed by SQL")
     assert kv.set_ttl(key, 3)
-    shards.assert_row("kv", key, "cached")
+    shards.assert_row("kv", key, "changed by SQL")
 
 
 def test_evict_drops_the_cached_value_alone(kv: BlockingMap, key: str, shards: Shards):

@@ -120,13 +120,12 @@ class StoreCallsTest {
                         answers(false, 0, 1),
                         answers(true, 1, 1),
                         answers(true, 1, 0)),
-                // On a key that isn't in memory, each of the three copies looks it up.
                 new Documented(
                         "setTtl",
                         (kv, key) -> kv.setTtl(key, 3, TimeUnit.SECONDS),
-                        answers(false, 0, 3),
-                        answers(true, 1, 3),
-                        answers(true, 1, 0)));
+                        answers(false, 0, 1),
+                        answers(true, 0, 1),
+                        answers(true, 0, 1)));
     }
 
     private static Stream<Documented> removals() {
@@ -177,8 +176,7 @@ class StoreCallsTest {
         String cold = grid.freshKey();
         String warm = grid.freshKey();
         kv.set(cold, "old");
-        // Other tests' entries too: a backup loads one that expires just while a removeAll looks at it.
-        kv.evictAll();
+        kv.evict(cold);
 
         assertThat(outcome(documented.call(), grid.freshKey())).isEqualTo(documented.absent());
         assertThat(outcome(documented.call(), cold)).isEqualTo(documented.cold());
@@ -222,7 +220,7 @@ class StoreCallsTest {
     }
 
     @Test
-    void set_ttl_writes_the_cached_value_back_and_evict_drops_it() {
+    void evict_and_set_ttl_show_what_sql_has_changed() {
         String key = grid.freshKey();
         kv.set(key, "cached");
         rows.overwrite("kv", key, "changed by SQL");
@@ -231,7 +229,8 @@ class StoreCallsTest {
 
         rows.overwrite("kv", key, "changed again");
         kv.setTtl(key, 3, TimeUnit.SECONDS);
-        rows.assertRow("kv", key, "changed by SQL");
+        rows.assertRow("kv", key, "changed again");
+        assertThat(kv.get(key)).isEqualTo("changed again");
     }
 
     @Test

@@ -40,6 +40,7 @@ final class GridOperations extends MapOperationProviders {
             WholeMaps wholeMaps,
             GetCounts counts)
             throws ReflectiveOperationException {
+        StepFields.link();
         MapService service = engine.getService(MapService.SERVICE_NAME);
         MapServiceContext context = service.getMapServiceContext();
         PrivateFields.set(

@@ -1,21 +1,31 @@
 package io.throughline.mapstore.hazelcast;
 
+import com.hazelcast.cluster.Address;
+import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.BiTuple;
 import com.hazelcast.logging.ILogger;
 import com.hazelcast.map.impl.MapContainer;
+import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.MapKeyLoader;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.EvictOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.record.RecordFactory;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.spi.impl.operationservice.OperationService;
+import com.hazelcast.wan.impl.CallerProvenance;
 import io.throughline.mapstore.hazelcast.RefreshAhead.Seen;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,9 +46,15 @@ final class GridRecordStore extends DefaultRecordStore {
     /** Hazelcast keeps whole seconds in an int, of which the largest stands for no end ({@code ExpirationTimeSetter}). */
     private static final long NO_END = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE);
 
+    /** An entry that has less time left may expire between two looks at it. */
+    private static final long SURELY_THERE_MILLIS = 200;
+
     private final @Nullable RefreshAhead refreshAhead;
     private final WholeMaps wholeMaps;
     private final AtomicInteger loading = new AtomicInteger();
+    private final TransactionLocks transactionLocks = new TransactionLocks(this);
+    private final OperationQueue queue = new OperationQueue(transactionLocks);
+    private Map<Data, Object> asIfInMemory = Map.of();
 
     /**
      * @param refreshAhead null where the map's entries are left to expire
@@ -54,6 +70,120 @@ final class GridRecordStore extends DefaultRecordStore {
         super(map, partition, keys, logger);
         this.refreshAhead = refreshAhead;
         this.wholeMaps = wholeMaps;
+    }
+
+    /** Returns the record store of an operation's current step. It is a new one after the map has been destroyed. */
+    static GridRecordStore of(State state) {
+        return (GridRecordStore) state.getRecordStore();
+    }
+
+    @Override
+    public Storage createStorage(RecordFactory records, InMemoryFormat format) {
+        return new GridStorage(format, getExpirySystem(), serializationService);
+    }
+
+    @Override
+    public Set<MapOperation> getOffloadedOperations() {
+        return queue;
+    }
+
+    TransactionLocks transactionLocks() {
+        return transactionLocks;
+    }
+
+    boolean isInPartition(Data key) {
+        return mapServiceContext.getNodeEngine().getPartitionService().getPartitionId(key) == partitionId;
+    }
+
+    /** Runs a step that looks keys up in memory, and lets it find the given values for those that are not there. */
+    void runAsIfInMemory(Map<Data, Object> values, Runnable step) {
+        asIfInMemory = values;
+        try {
+            step.run();
+        } finally {
+            asIfInMemory = Map.of();
+        }
+    }
+
+    @Override
+    public @Nullable Record getRecord(Data key) {
+        Record record = super.getRecord(key);
+        Object value = record == null ? asIfInMemory.get(key) : null;
+        return value == null ? record : recordFactory.newRecord(key, value);
+    }
+
+    /**
+     * A read-only entry processor skips the queue if this is true. It must not pass a write of its key, nor find the entry expired a
+     * moment later, as it would then load on the partition thread.
+     */
+    @Override
+    public boolean existInMemory(Data key) {
+        return super.existInMemory(key)
+                && !isExpired(key, getNow() + SURELY_THERE_MILLIS, false)
+                && HitOperation.passesAll(this, key);
+    }
+
+    /** The first step of a getAll, which leaves the keys that it has to load in the set. */
+    @Override
+    public MapEntries getInMemoryEntries(Set<Data> keys, long now) {
+        MapEntries found = super.getInMemoryEntries(keys, now);
+        if (!keys.isEmpty() && !queue.isEmpty()) {
+            MapOperation getAll = queue.iterator().next();
+            keys.forEach(key -> InputCheck.checkKey(key, getAll));
+        }
+        return found;
+    }
+
+    /** A backup never loads: it would hold up its partition thread, and read a row that may be newer than the owner's change. */
+    @Override
+    public @Nullable Record loadRecordOrNull(Data key, boolean backup, Address caller, long now) {
+        return backup ? null : super.loadRecordOrNull(key, false, caller, now);
+    }
+
+    /**
+     * Only an owner of an earlier release has its backups run a processor ({@link Backups}). The result may differ from the owner's, so
+     * the backup drops the entry.
+     */
+    @Override
+    public @Nullable Record putBackupForEntryProcessor(
+            Data key,
+            Object value,
+            boolean changeExpiry,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            CallerProvenance provenance) {
+        removeByKey(key, true);
+        return null;
+    }
+
+    /** Only an owner of an earlier release sends this. The backup's value may be older than the owner's, so it drops the entry. */
+    @Override
+    public boolean setTtlBackup(Data key, long ttl) {
+        removeByKey(key, true);
+        return false;
+    }
+
+    /**
+     * A backup drops all entries without calling the store. Hazelcast's would keep the locked ones, but a key may have been locked after
+     * the owner chose it for deletion.
+     */
+    @Override
+    public int clear(boolean backup) {
+        if (!backup) {
+            return super.clear(false);
+        }
+        List<Data> keys = new ArrayList<>();
+        forEach((key, record) -> keys.add(key), true, true);
+        keys.forEach(key -> removeByKey(key, true));
+        return keys.size();
+    }
+
+    /** The last step of a clear. Hazelcast's would take the size of an entry that has expired meanwhile off the map's cost twice. */
+    @Override
+    public int removeBulk(List<Data> keys, List<Record> records, boolean backup) {
+        keys.forEach(key -> removeByKey(key, backup));
+        return keys.size();
     }
 
     /** Nothing. Hazelcast's has whoever uses the partition first wait until all keys are known. */

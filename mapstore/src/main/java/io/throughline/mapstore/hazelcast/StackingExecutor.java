@@ -1,13 +1,10 @@
 package io.throughline.mapstore.hazelcast;
 
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.serialization.impl.SerializationConstants;
 import com.hazelcast.internal.util.executor.ManagedExecutorService;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.DeleteOpSteps;
 import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
-import com.hazelcast.map.impl.operation.steps.GetOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.PutAllOpSteps;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
@@ -17,9 +14,7 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
-import com.hazelcast.map.impl.tx.TxnLockAndGetOperation;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
-import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.batch.ShardLanes;
 import java.lang.invoke.VarHandle;
 import java.util.HashMap;
@@ -28,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stands before the pool to which Hazelcast gives what a map store has to do. The way of a put to its shard begins here:
@@ -61,26 +55,13 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
             EntryOpSteps.STORE,
             EntryOpSteps.DELETE);
 
-    /**
-     * What the lane's thread may read. Of all else the reading may take its time, as it is code of others that does it, and the
-     * store refuses it then.
-     */
-    private static final Set<Integer> VALUES = Set.of(
-            SerializationConstants.CONSTANT_TYPE_STRING,
-            SerializationConstants.CONSTANT_TYPE_BYTE_ARRAY,
-            SerializationConstants.JAVASCRIPT_JSON_SERIALIZATION_TYPE,
-            AttemptEnvelope.TYPE_ID);
-
     private final ManagedExecutorService pool;
     private final ShardLanes[] lanesByPartition;
     private final Set<String> maps;
     private final EarlyLoads earlyLoads;
     private final VarHandle supplierOfRunner;
-    private final VarHandle stepOfSupplier;
-    private final VarHandle runnableOfSupplier;
-    private final VarHandle stateOfSupplier;
     private final ConcurrentRetries concurrentRetries;
-    private final Map<Step<?>, Step<?>> stepsOfMany = new HashMap<>();
+    private final Map<Step<?>, IMapOpStep> stepsOfMany = new HashMap<>();
 
     private StackingExecutor(
             ManagedExecutorService pool, ShardLanes[] lanesByPartition, Set<String> maps, EarlyLoads earlyLoads)
@@ -90,9 +71,7 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
         this.maps = maps;
         this.earlyLoads = earlyLoads;
         this.supplierOfRunner = PrivateFields.handle(StepRunner.class, "stepSupplier", StepSupplier.class);
-        this.stepOfSupplier = PrivateFields.handle(StepSupplier.class, "currentStep", Step.class);
-        this.runnableOfSupplier = PrivateFields.handle(StepSupplier.class, "currentRunnable", Runnable.class);
-        this.stateOfSupplier = PrivateFields.handle(StepSupplier.class, "state", State.class);
+        StepFields.link();
         this.concurrentRetries = new ConcurrentRetries(supplierOfRunner, lanesByPartition.length);
         stepsOfMany.putAll(PutAllTogether.IN_PLACE_OF); // another Hazelcast without these steps shows it now
         stepsOfMany.putAll(ChangesTogether.IN_PLACE_OF);
@@ -128,12 +107,12 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
         if (supplier == null || !isOfOurs(runner)) {
             return true;
         }
-        Step<?> step = (Step<?>) stepOfSupplier.getVolatile(supplier);
-        Step<?> ours = inPlaceOf(step, supplier.getOperation());
+        Step<?> step = RoutedStep.unwrap(StepFields.step(supplier));
+        IMapOpStep ours = stepsOfMany.get(step);
         if (ours != null) {
             replaceStep(supplier, ours);
         }
-        State state = (State) stateOfSupplier.get(supplier);
+        State state = StepFields.state(supplier);
         EarlyLoads.Miss miss = ours == null ? earlyLoads.begin(step, state, runner) : null;
         if (miss != null) {
             replaceStep(supplier, miss);
@@ -144,7 +123,7 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
         if (oneOfMany ? !isOneThatIsReadAtOnce(state.getMapEntries()) : !isSingleThatIsReadAtOnce(step, state)) {
             return true;
         }
-        replaceStep(supplier, new StackedStore((IMapOpStep) (ours == null ? step : ours)));
+        replaceStep(supplier, new StackedStore(ours == null ? (IMapOpStep) step : ours));
         return !begins(runner, oneOfMany);
     }
 
@@ -152,30 +131,18 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
         return runner.offloadedOperation() instanceof MapOperation operation && maps.contains(operation.getName());
     }
 
-    private @Nullable Step<?> inPlaceOf(Step<?> step, MapOperation operation) {
-        return step == GetOpSteps.LOAD && operation instanceof TxnLockAndGetOperation
-                ? LockedLoad.LOAD
-                : stepsOfMany.get(step);
-    }
-
     /** Here and not in the operation: a member's own putAll, or one that another member has sent on, is Hazelcast's. */
-    private void replaceStep(StepSupplier supplier, Step<?> step) {
-        stepOfSupplier.setVolatile(supplier, step);
-        runnableOfSupplier.setVolatile(supplier, null); // is made of the step when it is asked for
+    private static void replaceStep(StepSupplier supplier, IMapOpStep step) {
+        StepFields.setStep(supplier, RoutedStep.replace(StepFields.step(supplier), step));
     }
 
     private static boolean isSingleThatIsReadAtOnce(Step<?> step, State state) {
-        return SINGLE_STORES.contains(step) && isReadAtOnce(state.getKey(), state.getNewValue());
+        return SINGLE_STORES.contains(step) && InputCheck.hasOwnTypes(state.getKey(), state.getNewValue());
     }
 
     /** Of a putAll, most partitions have one entry. Several are written in parts, which takes a thread. */
     private static boolean isOneThatIsReadAtOnce(MapEntries entries) {
-        return entries.size() == 1 && isReadAtOnce(entries.getKey(0), entries.getValue(0));
-    }
-
-    private static boolean isReadAtOnce(Data key, @Nullable Object newValue) {
-        return key.getType() == SerializationConstants.CONSTANT_TYPE_STRING
-                && (!(newValue instanceof Data value) || VALUES.contains(value.getType()));
+        return entries.size() == 1 && InputCheck.hasOwnTypes(entries.getKey(0), entries.getValue(0));
     }
 
     private boolean begins(StepRunner runner, boolean oneOfMany) {

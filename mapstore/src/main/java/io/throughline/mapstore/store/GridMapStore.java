@@ -1,6 +1,7 @@
 package io.throughline.mapstore.store;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.MapLoaderLifecycleSupport;
 import com.hazelcast.map.MapStore;
 import com.hazelcast.map.PostProcessingMapStore;
@@ -17,6 +18,7 @@ import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.EarlyLoads;
 import io.throughline.mapstore.hazelcast.PrematureDelete;
+import io.throughline.mapstore.hazelcast.StoreErrors;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.RowKey;
@@ -40,15 +42,19 @@ import org.slf4j.LoggerFactory;
  * One map's store: each call returns when its row is committed on the shard's quorum, or throws what became of it. {@code
  * StackingExecutor} tells how a put comes here, and on which thread.
  *
- * <p>Only a partition's owner writes. Hazelcast calls the store on backups too (for {@code setTtl} and {@code clear}),
- * and a backup's late delete could undo an acknowledged put; and it may call it twice for one put when a partition
- * moves, so everything here is idempotent. Thread-safe.
+ * <p>Only a partition's owner writes. Where Hazelcast runs without our corrections, it calls the store on backups too (for
+ * {@code setTtl} and {@code clear}), and a backup's late delete could undo an acknowledged put. It may also call the store twice for
+ * one put when a partition moves, so everything here is idempotent. Thread-safe.
  *
  * <p>Post-processing, which it doesn't do, has Hazelcast keep the object that was given to the store: of an attempt, the
  * plain value that came out of its envelope (docs/attempts.md).
  */
 public final class GridMapStore
-        implements MapStore<Object, Object>, PostProcessingMapStore, MapLoaderLifecycleSupport, EarlyLoads.Store {
+        implements MapStore<Object, Object>,
+                PostProcessingMapStore,
+                MapLoaderLifecycleSupport,
+                EarlyLoads.Store,
+                StoreErrors.Source {
 
     /** How a store that Hazelcast has made finds the grid of its member. */
     @FunctionalInterface
@@ -84,6 +90,11 @@ public final class GridMapStore
 
     private Refusals refusals() {
         return Objects.requireNonNull(refusals, "Hazelcast calls init before anything else");
+    }
+
+    @Override
+    public StoreErrors errors() {
+        return new OperationErrors(map(), refusals());
     }
 
     /** The grid outlives its maps: it ends with the member. */
@@ -139,7 +150,7 @@ public final class GridMapStore
         WritesTogether<PendingWrite> writes = together();
         for (Object key : keys) {
             Partition partition = map().partitionOf(key);
-            if (isMine(partition)) {
+            if (!isOfBackup(partition)) {
                 writes.add(key, () -> pending(Verb.REMOVE, key, null, partition));
             }
         }
@@ -149,7 +160,7 @@ public final class GridMapStore
     private void write(Verb verb, Object key, @Nullable Object value) {
         Partition partition = map().partitionOf(key);
         PendingWrite write = pending(verb, key, value, partition);
-        if (isMine(partition)) {
+        if (!isOfBackup(partition)) {
             try {
                 submit(write);
                 await(write, key);
@@ -204,8 +215,13 @@ public final class GridMapStore
         }
     }
 
-    private boolean isMine(Partition partition) {
-        return map().ownership().of(partition.getPartitionId()) != Ownership.State.NOT_MINE;
+    /**
+     * Hazelcast's backups call the store on their partition threads, and owners never do. Any other write to a partition that this member
+     * doesn't own goes to its lane, which refuses it with a code.
+     */
+    private boolean isOfBackup(Partition partition) {
+        return ThreadUtil.isRunningOnPartitionThread()
+                && map().ownership().of(partition.getPartitionId()) == Ownership.State.NOT_MINE;
     }
 
     private void await(PendingWrite write, Object key) {
