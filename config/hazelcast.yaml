@@ -48,7 +48,7 @@ hazelcast:
       # What someone else wrote to the shard directly is seen after this at the latest.
       time-to-live-seconds: 5
       max-idle-seconds: 0
-      # The cache is sized for the whole write footprint (see "sizing" in the README), so nothing is thrown out early.
+      # Hazelcast's own eviction is not needed: Throughline evicts entries early when the heap runs short (docs/sizing.md).
       eviction:
         eviction-policy: NONE
       statistics-enabled: true

@@ -3,8 +3,8 @@ package io.throughline.member;
 import java.time.Duration;
 
 /**
- * The sum behind the cache's size: it must hold every entry that is written or loaded within one TTL, on three members, as
- * nothing is evicted early. {@code puts/s × TTL × entry size × copies × headroom}.
+ * The sum behind the cache's size: it must hold every entry that is written or loaded within one TTL, on three members, so
+ * that nothing has to be evicted early. {@code puts/s × TTL × entry size × copies × headroom}.
  *
  * @param entriesPerSecond distinct keys that are written, or loaded after a miss, in a second
  * @param copies of each entry, the owner's and the backups'

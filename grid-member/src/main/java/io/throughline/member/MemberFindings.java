@@ -114,7 +114,7 @@ final class MemberFindings {
                         load.heapOfOneMember() >> 20,
                         fits
                                 ? ""
-                                : ": it collects garbage all the time, and ends when the heap is full. Start members with"
+                                : ": it evicts entries before they expire, so more gets wait for a shard. Start members with"
                                         + " -Xmx" + (load.heapOfOneMember() >> 20) + "m, or './grid up --heap'"));
     }
 

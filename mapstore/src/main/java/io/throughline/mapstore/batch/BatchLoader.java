@@ -1,5 +1,7 @@
 package io.throughline.mapstore.batch;
 
+import io.throughline.mapstore.heap.Allowance.Decision;
+import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
@@ -16,24 +18,75 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Answers gathered loads with one query for each table, and asks again until it is answered or nobody waits. */
+/**
+ * Answers gathered loads with one query for each table, and asks again until it is answered or nobody waits.
+ *
+ * <p>Nobody knows the size of a row before it is read. So each key gets an equal share of the bytes that a query may return, and of a
+ * larger value the query returns only the size. That load goes back to its lane, and is read by a later query when there is room.
+ */
 final class BatchLoader implements LaneWork<PendingLoad> {
 
     private final ShardPool pool;
     private final ShardWriter writer;
     private final ShardMetrics metrics;
     private final Refills refills;
+    private final LoadBudget budget;
 
-    BatchLoader(ShardPool pool, ShardWriter writer, ShardMetrics metrics, Refills refills) {
+    BatchLoader(ShardPool pool, ShardWriter writer, ShardMetrics metrics, Refills refills, LoadBudget budget) {
         this.pool = pool;
         this.writer = writer;
         this.metrics = metrics;
         this.refills = refills;
+        this.budget = budget;
     }
 
-    /** Gives back what has to wait for its partition: it must not keep the others waiting. */
+    /** Gives back what has to wait for its partition or for room: it must not keep the others waiting. */
     @Override
     public List<PendingLoad> apply(List<PendingLoad> batch) {
+        long waitedBefore = knownSizeOf(batch);
+        List<PendingLoad> unknown = new ArrayList<>(batch.size());
+        List<PendingLoad> large = new ArrayList<>();
+        for (PendingLoad load : batch) {
+            String refusal = budget.refusalOf(load.claim());
+            if (refusal != null) {
+                load.fail(load.overloaded(refusal));
+            } else {
+                (load.knownSize() == 0 ? unknown : large).add(load);
+            }
+        }
+        List<PendingLoad> later = new ArrayList<>();
+        try {
+            load(unknown).forEach(load -> (load.knownSize() == 0 ? later : large).add(load));
+            later.addAll(loadLarge(large));
+            return later;
+        } finally {
+            budget.addWaiting(knownSizeOf(later) - waitedBefore);
+        }
+    }
+
+    private static long knownSizeOf(List<PendingLoad> loads) {
+        return loads.stream().mapToLong(PendingLoad::knownSize).sum();
+    }
+
+    /** Loads one query's worth of them if there is room, and returns those that go on waiting. */
+    private List<PendingLoad> loadLarge(List<PendingLoad> large) {
+        List<PendingLoad> now = new ArrayList<>();
+        long bytes = 0;
+        for (PendingLoad load : stillWanted(large)) {
+            LoadBudget.Verdict verdict = budget.decide(load.claim());
+            if (verdict.decision() == Decision.REFUSE) {
+                load.fail(load.overloaded(verdict.reason()));
+            } else if (verdict.decision() == Decision.ADMIT && bytes < budget.queryBytes()) {
+                now.add(load);
+                bytes += load.knownSize();
+            }
+        }
+        load(now);
+        return large.stream().filter(PendingLoad::wanted).toList();
+    }
+
+    /** Returns those that are still unanswered. */
+    private List<PendingLoad> load(List<PendingLoad> batch) {
         List<PendingLoad> later = new ArrayList<>();
         batch.stream()
                 .collect(Collectors.groupingBy(PendingLoad::table))
@@ -79,14 +132,13 @@ final class BatchLoader implements LaneWork<PendingLoad> {
                 return SendResult.ENDED;
             }
             List<String> keys = loads.stream().map(PendingLoad::key).toList();
-            LoadStatement.Reply reply = refills.read(connection.jdbc(), table, stamp, keys);
+            LoadStatement.Reply reply = refills.read(connection.jdbc(), table, stamp, keys, largestOf(loads));
             if (!reply.valid(stamp)) {
                 writer.found(reply.writer());
                 loads.forEach(load -> load.notStored(BatchFailures.epochRaised()));
                 return SendResult.EPOCH_RAISED;
             }
-            count(loads);
-            loads.forEach(load -> load.found(reply.columns().get(load.key())));
+            answer(loads, reply);
             return SendResult.ENDED;
         } catch (NotAllowedException notAllowed) {
             loads.forEach(load -> load.notStored(notAllowed));
@@ -99,6 +151,27 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         } catch (RuntimeException | Error fault) {
             return failed(connection, loads, BatchFailures.unforeseen(fault));
         }
+    }
+
+    private int largestOf(List<PendingLoad> loads) {
+        int known = loads.stream().mapToInt(PendingLoad::knownSize).max().orElse(0);
+        // A value may have grown since its size was read.
+        return Math.max(known, budget.largestOfEach(loads.size()));
+    }
+
+    private void answer(List<PendingLoad> loads, LoadStatement.Reply reply) {
+        List<PendingLoad> read = new ArrayList<>(loads.size());
+        for (PendingLoad load : loads) {
+            int size = reply.sizes().getOrDefault(load.key(), 0);
+            if (size > 0 && !reply.columns().containsKey(load.key())) {
+                load.foundTooLarge(size);
+            } else {
+                budget.add(load.claim(), size);
+                read.add(load);
+            }
+        }
+        count(read);
+        read.forEach(load -> load.found(reply.columns().get(load.key())));
     }
 
     private void count(List<PendingLoad> loads) {

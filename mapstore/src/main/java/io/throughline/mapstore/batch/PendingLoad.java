@@ -3,6 +3,7 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.heap.LoadClaim;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.statement.MapTable;
 import java.time.Duration;
@@ -15,6 +16,8 @@ public final class PendingLoad extends Pending {
     private final MapTable table;
     private final @Nullable CompletableFuture<@Nullable Object> background;
     private volatile @Nullable Object column;
+    private volatile @Nullable LoadClaim claim;
+    private volatile int knownSize;
 
     public PendingLoad(RowOperation operation, MapTable table, Duration timeout) {
         this(operation, table, timeout, null);
@@ -43,6 +46,34 @@ public final class PendingLoad extends Pending {
 
     MapTable table() {
         return table;
+    }
+
+    /** The claim of the operation that this load belongs to, if that is known. */
+    @Nullable
+    LoadClaim claim() {
+        return claim;
+    }
+
+    void belongsTo(@Nullable LoadClaim operation) {
+        claim = operation;
+    }
+
+    /** The size of the row's value in bytes, once a query has found it too large to return. Until then it is 0. */
+    int knownSize() {
+        return knownSize;
+    }
+
+    void foundTooLarge(int bytes) {
+        knownSize = bytes;
+    }
+
+    ThroughlineException overloaded(String reason) {
+        return operation()
+                .refused(
+                        ErrorCode.OVERLOADED,
+                        reason,
+                        "Ask for fewer keys at a time, or give the members a larger heap.",
+                        null);
     }
 
     void found(@Nullable Object found) {
@@ -83,11 +114,15 @@ public final class PendingLoad extends Pending {
 
     @Override
     int bytes() {
-        return key().length();
+        return key().length() + knownSize;
     }
 
     @Override
     ThroughlineException neverSent() {
+        if (knownSize > 0 && lastFailure() == null) {
+            return overloaded("its value of " + knownSize + " bytes waited behind other large values for "
+                    + timeout().toMillis() + " ms (read.timeout)");
+        }
         return operation()
                 .refused(
                         ErrorCode.SHARD_UNAVAILABLE,

@@ -42,34 +42,40 @@ final class Refills {
     /**
      * @param primary is asked for its position, and reads where no standby is ready or fresh: nobody waits for one that is behind. It
      *     also has the last word on rows that a standby lacks or leaves out: their write may wait for its commit
+     * @param largest of a value with more bytes than this, only the size is read
      * @throws SQLException if the primary fails
      */
-    LoadStatement.Reply read(Connection primary, MapTable table, WriterStamp stamp, List<String> keys)
+    LoadStatement.Reply read(Connection primary, MapTable table, WriterStamp stamp, List<String> keys, int largest)
             throws SQLException {
-        LoadStatement.@Nullable Reply reply = fromStandby(primary, table, stamp, keys);
+        LoadStatement.@Nullable Reply reply = fromStandby(primary, table, stamp, keys, largest);
         if (reply == null) {
-            return new LoadStatement(table).execute(primary, stamp, keys);
+            return new LoadStatement(table).execute(primary, stamp, keys, largest);
         }
         List<String> absent =
-                keys.stream().filter(key -> !reply.columns().containsKey(key)).toList();
-        return absent.isEmpty() ? reply : reply.and(new LoadStatement(table).execute(primary, stamp, absent));
+                keys.stream().filter(key -> !reply.sizes().containsKey(key)).toList();
+        return absent.isEmpty() ? reply : reply.and(new LoadStatement(table).execute(primary, stamp, absent, largest));
     }
 
     private LoadStatement.@Nullable Reply fromStandby(
-            Connection primary, MapTable table, WriterStamp stamp, List<String> keys) throws SQLException {
+            Connection primary, MapTable table, WriterStamp stamp, List<String> keys, int largest) throws SQLException {
         if (table.readFrom() == ReadFrom.PRIMARY) {
             return null;
         }
         try (StandbyConnection standby = standbys.next(table.readFrom() == ReadFrom.ANY)) {
-            return standby == null ? null : ask(standby, PrimaryPosition.of(primary), table, stamp, keys);
+            return standby == null ? null : ask(standby, PrimaryPosition.of(primary), table, stamp, keys, largest);
         }
     }
 
     private LoadStatement.@Nullable Reply ask(
-            StandbyConnection standby, PrimaryPosition position, MapTable table, WriterStamp stamp, List<String> keys) {
+            StandbyConnection standby,
+            PrimaryPosition position,
+            MapTable table,
+            WriterStamp stamp,
+            List<String> keys,
+            int largest) {
         StandbyLoadStatement.Reply reply;
         try {
-            reply = new StandbyLoadStatement(table).execute(standby.jdbc(), position, stamp, keys);
+            reply = new StandbyLoadStatement(table).execute(standby.jdbc(), position, stamp, keys, largest);
         } catch (SQLException e) {
             standby.discard(String.valueOf(e.getMessage()));
             return null;

@@ -4,6 +4,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.ReadConfig;
 import io.throughline.mapstore.config.WriteConfig;
+import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.Standbys;
@@ -34,6 +35,7 @@ public final class ShardLanes implements AutoCloseable {
     private final ShardWriter shardWriter;
     private final MigrationRetries migrationRetries;
     private final ShardMetrics metrics;
+    private final LoadBudget budget;
     private final int loadsOfOneBatch;
     private final Lane<PendingWrite> writes;
     private final LockedWrites locked;
@@ -43,6 +45,7 @@ public final class ShardLanes implements AutoCloseable {
     /**
      * @param standbys that may answer loads; closed with this
      * @param threads on which stores may wait for their commit
+     * @param budget is shared by all shards of the member
      */
     public ShardLanes(
             ShardPool pool,
@@ -53,12 +56,14 @@ public final class ShardLanes implements AutoCloseable {
             WriteConfig write,
             ReadConfig read,
             Duration maxClockSkew,
-            Executor threads) {
+            Executor threads,
+            LoadBudget budget) {
         this.pool = pool;
         this.standbys = standbys;
         this.shardWriter = shardWriter;
         this.migrationRetries = migrationRetries;
         this.metrics = metrics;
+        this.budget = budget;
         this.loadsOfOneBatch = read.batchLimit();
         String name = "throughline-" + pool.shard();
         this.locked = new LockedWrites(pool, write.timeout().dividedBy(LOCK_SHARE), this::offerAgain);
@@ -71,7 +76,7 @@ public final class ShardLanes implements AutoCloseable {
                 writer,
                 threads,
                 metrics::stacked);
-        BatchLoader loader = new BatchLoader(pool, shardWriter, metrics, new Refills(standbys, metrics));
+        BatchLoader loader = new BatchLoader(pool, shardWriter, metrics, new Refills(standbys, metrics), budget);
         for (int lane = 1; lane <= read.lanes(); lane++) {
             loads.add(new Lane<>(
                     name + "-load-" + lane,
@@ -144,13 +149,19 @@ public final class ShardLanes implements AutoCloseable {
     /** As {@link #submit(PendingWrite)}. */
     public void submit(PendingLoad load) {
         shardWriter.use();
+        attachClaim(load);
         offer(loadLane(), load, "read.queue-limit");
     }
 
     /** Queues loads of one call, and never waits. False, and nothing is done, where the next batch has no room for them all. */
     public boolean submitAtOnce(List<PendingLoad> together) {
         shardWriter.use();
+        together.forEach(this::attachClaim);
         return loadLane().offerAll(together);
+    }
+
+    private void attachClaim(PendingLoad load) {
+        load.belongsTo(budget.claimOf(load.operation().map(), load.partition()));
     }
 
     /** Sends a load that nobody waits for along with others. False, and nothing is done, where the next batch has no room for it. */

@@ -41,8 +41,8 @@ public record KeysStatement(MapTable table) {
     /** @param since a timestamp: rows that were written earlier are left out */
     public List<StoredKey> keys(Connection connection, long page, String since) throws SQLException {
         String sql = """
-                SELECT key, pg_column_size(value) FROM %s
-                WHERE ctid >= ?::tid AND ctid < ?::tid AND value IS NOT NULL AND written_at >= ?::timestamptz""".formatted(table.name());
+                SELECT key, %s FROM %s
+                WHERE ctid >= ?::tid AND ctid < ?::tid AND value IS NOT NULL AND written_at >= ?::timestamptz""".formatted(valueBytes(), table.name());
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setString(1, "(" + page + ",0)");
             statement.setString(2, "(" + next(page) + ",0)");
@@ -65,15 +65,13 @@ public record KeysStatement(MapTable table) {
      */
     public String newest(Connection connection, long pages, long entries, long bytes) throws SQLException {
         double share = Math.min(1, (double) PAGES_SAMPLED / Math.max(1, pages));
-        // Neither reads what a large value has outside of its row. Of json there is no length but the compressed one.
-        String valueBytes = table.format() == ValueFormat.JSON ? "pg_column_size(value)" : "octet_length(value)";
         String sql = """
                 SELECT written_at FROM (
                     SELECT written_at, count(*) OVER newer AS entries,
                            sum(octet_length(key) + %s + %d) OVER newer AS bytes
                     FROM %s TABLESAMPLE SYSTEM (?) WHERE value IS NOT NULL
                     WINDOW newer AS (ORDER BY written_at DESC)) AS sample
-                WHERE entries > ? OR bytes > ? ORDER BY written_at DESC LIMIT 1""".formatted(valueBytes, ENTRY_OVERHEAD_BYTES, table.name());
+                WHERE entries > ? OR bytes > ? ORDER BY written_at DESC LIMIT 1""".formatted(valueBytes(), ENTRY_OVERHEAD_BYTES, table.name());
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setDouble(1, 100 * share);
             statement.setDouble(2, entries * share);
@@ -82,5 +80,10 @@ public record KeysStatement(MapTable table) {
                 return row.next() ? row.getString(1) : EVER;
             }
         }
+    }
+
+    /** Neither function reads a large value that is stored outside its row. For json only the compressed size is known. */
+    private String valueBytes() {
+        return table.format() == ValueFormat.JSON ? "pg_column_size(value)" : "octet_length(value)";
     }
 }

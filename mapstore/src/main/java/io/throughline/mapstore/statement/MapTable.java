@@ -43,9 +43,9 @@ public record MapTable(
                 attemptOutcome(table),
                 delete(table),
                 bury(table),
-                select(table),
-                onStandby(table, "throughline.writer", "writer.member = ? AND "),
-                onStandby(table, "(SELECT 0 AS epoch, false AS fenced)", ""),
+                select(table, format),
+                onStandby(table, format, "throughline.writer", "writer.member = ? AND "),
+                onStandby(table, format, "(SELECT 0 AS epoch, false AS fenced)", ""),
                 map.readFrom());
     }
 
@@ -128,15 +128,22 @@ public record MapTable(
 
     /**
      * A value of null is a tombstone: the key is absent. Always returns the writer's state, in a row without a key where
-     * there is nothing else to return.
+     * there is nothing else to return. Of a value that is larger than the first parameter it returns only the size. {@code OFFSET 0}
+     * keeps PostgreSQL from computing that size twice.
      */
-    private static String select(String table) {
+    private static String select(String table, ValueFormat format) {
         return """
-                SELECT row.key, row.value, writer.epoch, writer.fenced
+                SELECT row.key, CASE WHEN row.bytes <= ? THEN row.value END, writer.epoch, writer.fenced, row.bytes
                 FROM throughline.writer AS writer
-                LEFT JOIN LATERAL (SELECT key, value FROM %s WHERE key = ANY (?::text[]) AND value IS NOT NULL) AS row
-                ON true
-                WHERE writer.member = ?""".formatted(table);
+                LEFT JOIN LATERAL (
+                    SELECT key, value, %s AS bytes FROM %s
+                    WHERE key = ANY (?::text[]) AND value IS NOT NULL OFFSET 0) AS row ON true
+                WHERE writer.member = ?""".formatted(valueBytes(format), table);
+    }
+
+    /** PostgreSQL knows the length of text and bytea without reading the value. A json value has to be read and decompressed. */
+    private static String valueBytes(ValueFormat format) {
+        return format == ValueFormat.JSON ? "octet_length(value::text)" : "octet_length(value)";
     }
 
     /**
@@ -147,13 +154,13 @@ public record MapTable(
      * @param writer where the reader's row as a writer is; a client has none, and is never fenced
      * @param which picks that row
      */
-    private static String onStandby(String table, String writer, String which) {
+    private static String onStandby(String table, ValueFormat format, String writer, String which) {
         return """
-                SELECT row.key, row.value, writer.epoch, writer.fenced
+                SELECT row.key, CASE WHEN row.bytes <= ? THEN row.value END, writer.epoch, writer.fenced, row.bytes
                 FROM %s AS writer
                 LEFT JOIN LATERAL (
-                    SELECT key, value FROM %s AS entry
-                    WHERE key = ANY (?::text[]) AND value IS NOT NULL AND age(entry.xmin) > age(?::xid)) AS row ON true
-                WHERE %scurrent_setting('throughline.fresh', true)::boolean""".formatted(writer, table, which);
+                    SELECT key, value, %s AS bytes FROM %s AS entry
+                    WHERE key = ANY (?::text[]) AND value IS NOT NULL AND age(entry.xmin) > age(?::xid) OFFSET 0) AS row ON true
+                WHERE %scurrent_setting('throughline.fresh', true)::boolean""".formatted(writer, valueBytes(format), table, which);
     }
 }

@@ -36,29 +36,32 @@ public record StandbyLoadStatement(MapTable table) {
      */
     public record Reply(boolean standby, long behind, boolean fresh, LoadStatement.Reply rows) {}
 
-    public Reply execute(Connection standby, PrimaryPosition primary, WriterStamp stamp, List<String> keys)
+    /** @param largest of a value with more bytes than this, only the size is read */
+    public Reply execute(Connection standby, PrimaryPosition primary, WriterStamp stamp, List<String> keys, int largest)
             throws SQLException {
-        try (PreparedStatement statement = prepare(standby, table.selectOnStandby(), primary, keys)) {
-            statement.setObject(6, stamp.member());
+        try (PreparedStatement statement = prepare(standby, table.selectOnStandby(), primary, keys, largest)) {
+            statement.setObject(7, stamp.member());
             return reply(statement);
         }
     }
 
     /** For a client, which is no writer. */
     public Reply executeForClient(Connection standby, PrimaryPosition primary, List<String> keys) throws SQLException {
-        try (PreparedStatement statement = prepare(standby, table.readOnStandby(), primary, keys)) {
+        try (PreparedStatement statement = prepare(standby, table.readOnStandby(), primary, keys, Integer.MAX_VALUE)) {
             return reply(statement);
         }
     }
 
     private static PreparedStatement prepare(
-            Connection standby, String select, PrimaryPosition primary, List<String> keys) throws SQLException {
+            Connection standby, String select, PrimaryPosition primary, List<String> keys, int largest)
+            throws SQLException {
         PreparedStatement statement = standby.prepareStatement(LOOK + ";\n" + select);
         statement.setString(1, primary.log());
         statement.setString(2, primary.log());
         statement.setInt(3, primary.timeline());
-        statement.setArray(4, standby.createArrayOf("text", keys.toArray(String[]::new)));
-        statement.setString(5, primary.oldest());
+        statement.setInt(4, largest);
+        statement.setArray(5, standby.createArrayOf("text", keys.toArray(String[]::new)));
+        statement.setString(6, primary.oldest());
         return statement;
     }
 

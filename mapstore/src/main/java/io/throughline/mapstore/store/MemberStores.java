@@ -15,9 +15,13 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.hazelcast.GetCounts;
+import io.throughline.mapstore.hazelcast.HeapGuard;
 import io.throughline.mapstore.hazelcast.JoinCheck;
+import io.throughline.mapstore.hazelcast.Overloads;
 import io.throughline.mapstore.hazelcast.RefreshAhead;
 import io.throughline.mapstore.hazelcast.StoreThreads;
+import io.throughline.mapstore.heap.HeapLimits;
+import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.row.ValueCodec;
 import io.throughline.mapstore.settings.HazelcastSettings;
@@ -41,6 +45,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -63,6 +68,7 @@ public final class MemberStores implements AutoCloseable {
     private final List<WriterKeeper> keepers = new ArrayList<>();
     private final ShardLanes[] lanesByPartition;
     private final StoreThreads threads;
+    private final HeapGuard heap;
     private final TombstonePurge purge;
     private final MapLoads loads;
     private final MemoryOnlyMaps memoryOnly;
@@ -103,6 +109,11 @@ public final class MemberStores implements AutoCloseable {
         Map<String, Standbys> standbys = config.shards().stream()
                 .collect(Collectors.toMap(
                         ShardConfig::name, shard -> new Standbys(shard, connections, standbyConnections)));
+        HeapLimits heapLimits = HeapLimits.ofThisJvm(config.maps().stream()
+                .mapToInt(GridMapConfig::maxValueBytes)
+                .max()
+                .orElse(0));
+        LoadBudget loadBudget = new LoadBudget(heapLimits, System::nanoTime);
         for (ShardPool pool : pools) {
             ShardWriter writer = new ShardWriter(pool.shard(), membership, ownership, lease, whenFenced);
             writers.put(pool.shard(), writer);
@@ -118,20 +129,28 @@ public final class MemberStores implements AutoCloseable {
                             config.write(),
                             config.read(),
                             config.attempts().maxClockSkew(),
-                            threads));
+                            threads,
+                            loadBudget));
         }
         this.lanesByPartition = new ShardLanes[shardMap.partitionCount()];
         for (int partition = 0; partition < lanesByPartition.length; partition++) {
             lanesByPartition[partition] = Objects.requireNonNull(lanes.get(shardMap.shardOf(partition)));
         }
-        List<MapTable> tables = config.maps().stream().map(MapTable::of).toList();
-        this.loads = new MapLoads(engine, tables, pools, config.read().timeout(), SpareMemory.of(engine));
-        boolean canLoad = threads.correctHazelcast(
+        Set<String> maps = config.maps().stream().map(GridMapConfig::name).collect(Collectors.toSet());
+        this.heap = new HeapGuard(
+                engine,
+                maps,
                 lanesByPartition,
-                config.maps().stream().map(GridMapConfig::name).collect(Collectors.toSet()),
-                refreshed(engine),
-                loads,
-                GetCounts.of(meters));
+                heapLimits,
+                loadBudget,
+                new Overloads(Refusals.of(hazelcast)::answer, migrationRetries::mayCome),
+                meters);
+        heap.start();
+        List<MapTable> tables = config.maps().stream().map(MapTable::of).toList();
+        this.loads = new MapLoads(
+                engine, tables, pools, config.read().timeout(), SpareMemory.of(engine, heap::isShortOfRoom));
+        boolean canLoad =
+                threads.correctHazelcast(lanesByPartition, maps, refreshed(engine), loads, GetCounts.of(meters));
         new GridStart(
                         config.maps(),
                         loads,
@@ -261,6 +280,7 @@ public final class MemberStores implements AutoCloseable {
     @Override
     public void close() {
         purge.close();
+        heap.close();
         loads.close();
         lanes.values().forEach(ShardLanes::close);
         threads.close();

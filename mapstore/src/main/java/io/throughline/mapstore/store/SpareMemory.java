@@ -7,20 +7,22 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.PartitionContainer;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import java.util.function.BooleanSupplier;
 
 /**
  * How many entries that nobody has asked for may come into memory. The members are alike, so that each tells it for all. Thread-safe.
  *
+ * @param evictsSoon tells whether more entries would only have others evicted
  * @param bytes of all entries and copies in one member's memory
  */
-record SpareMemory(NodeEngineImpl engine, long bytes) {
+record SpareMemory(NodeEngineImpl engine, BooleanSupplier evictsSoon, long bytes) {
 
     /** The sum that sizes the cache (docs/sizing.md) leaves entries 60 % of the heap, a third of it for those that live. */
     private static final double SHARE_OF_HEAP = 0.6 / 3;
 
-    static SpareMemory of(NodeEngineImpl engine) {
+    static SpareMemory of(NodeEngineImpl engine, BooleanSupplier evictsSoon) {
         return new SpareMemory(
-                engine, (long) (SHARE_OF_HEAP * Runtime.getRuntime().maxMemory()));
+                engine, evictsSoon, (long) (SHARE_OF_HEAP * Runtime.getRuntime().maxMemory()));
     }
 
     boolean isFull() {
@@ -31,7 +33,7 @@ record SpareMemory(NodeEngineImpl engine, long bytes) {
                 taken += entries.getOwnedEntryCost();
             }
         }
-        return taken >= bytes;
+        return taken >= bytes || evictsSoon.getAsBoolean();
     }
 
     /** On all members. */

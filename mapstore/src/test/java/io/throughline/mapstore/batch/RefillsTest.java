@@ -212,9 +212,9 @@ class RefillsTest {
                 Connection standby = database.connect(standbys().get(0))) {
             PrimaryPosition position = PrimaryPosition.of(primary);
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> KV.execute(standby, position, stamp, keys).fresh());
+                    .until(() -> KV.execute(standby, position, stamp, keys, 100).fresh());
             PrimaryPosition promoted = new PrimaryPosition(position.log(), position.timeline() + 1, position.oldest());
-            assertThat(KV.execute(standby, promoted, stamp, keys).fresh()).isFalse();
+            assertThat(KV.execute(standby, promoted, stamp, keys, 100).fresh()).isFalse();
         }
     }
 
@@ -227,9 +227,9 @@ class RefillsTest {
             database.execute(
                     SHARD, "INSERT INTO throughline.writer (member, fenced) VALUES ('" + fenced.member() + "', true)");
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> KV.execute(standby, PrimaryPosition.of(primary), stamp, keys)
+                    .until(() -> KV.execute(standby, PrimaryPosition.of(primary), stamp, keys, 100)
                             .fresh());
-            assertThat(KV.execute(standby, before, fenced, keys).rows().valid(fenced))
+            assertThat(KV.execute(standby, before, fenced, keys, 100).rows().valid(fenced))
                     .isFalse();
         }
     }
@@ -297,7 +297,7 @@ class RefillsTest {
 
     /** Before the standby has had time to replay the write, as no load can be after an eviction. */
     private @Nullable Object readAtOnce(Connection primary, Connection standby, String written) throws SQLException {
-        LoadStatement.Reply rows = KV.execute(standby, PrimaryPosition.of(primary), stamp, List.of(written))
+        LoadStatement.Reply rows = KV.execute(standby, PrimaryPosition.of(primary), stamp, List.of(written), 100)
                 .rows();
         return rows.valid(stamp) ? rows.columns().getOrDefault(written, NO_ANSWER) : NO_ANSWER;
     }

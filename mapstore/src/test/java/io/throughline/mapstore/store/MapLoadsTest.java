@@ -193,7 +193,8 @@ class MapLoadsTest {
         var engine =
                 ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node.getNodeEngine();
         List<MapTable> tables = config.maps().stream().map(MapTable::of).toList();
-        try (MapLoads loads = new MapLoads(engine, tables, pools, patience, new SpareMemory(engine, 100_000))) {
+        try (MapLoads loads =
+                new MapLoads(engine, tables, pools, patience, new SpareMemory(engine, () -> false, 100_000))) {
             test.accept(loads);
         } finally {
             pools.forEach(ShardPool::close);

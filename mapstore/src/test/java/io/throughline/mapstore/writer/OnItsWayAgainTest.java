@@ -22,6 +22,8 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.heap.HeapLimits;
+import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
@@ -89,7 +91,8 @@ class OnItsWayAgainTest {
                 config.write(),
                 config.read(),
                 LONG,
-                task -> {});
+                task -> {},
+                new LoadBudget(HeapLimits.ofThisJvm(1 << 20), System::nanoTime));
         try (Connection connection = primary.getConnection()) {
             WriterSql.register(connection, earlierOwner, "127.0.0.1:5702");
             writer.authorize(connection);

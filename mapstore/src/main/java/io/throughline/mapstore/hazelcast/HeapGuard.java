@@ -1,0 +1,189 @@
+package io.throughline.mapstore.hazelcast;
+
+import com.hazelcast.client.impl.ClientEngineImpl;
+import com.hazelcast.instance.BuildInfoProvider;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.servicemanager.impl.ServiceManagerImpl;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.heap.Allowance;
+import io.throughline.mapstore.heap.HeapLimits;
+import io.throughline.mapstore.heap.LoadBudget;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToDoubleFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps calls from filling a member's heap. Bytes are counted wherever they can pile up, against the shares of {@link HeapLimits}:
+ *
+ * <ul>
+ *   <li>{@link ClientGate}: the requests of clients, from the socket to the answer;
+ *   <li>{@link CountedOperations}: the operations in each partition's queue, whoever sent them;
+ *   <li>{@link LoadBudget}: rows on their way from the shards;
+ *   <li>{@link GatheredAnswers} and {@link QueryAnswers}: answers that are put together from many partitions;
+ *   <li>{@link Outboxes}: answers and events that clients have yet to read;
+ *   <li>{@link EarlyEviction}: entries and backup copies, which get what the others leave.
+ * </ul>
+ *
+ * <p>A thread of its own adds up the entries 20 times a second, so a put pays nothing for that. Thread-safe.
+ */
+public final class HeapGuard implements AutoCloseable {
+
+    static final String SERVICE_NAME = "throughline:heap";
+
+    private static final Logger log = LoggerFactory.getLogger(HeapGuard.class);
+    private static final long CHECK_EVERY_NANOS = 50_000_000;
+
+    private final NodeEngineImpl engine;
+    private final Set<String> maps;
+    private final HeapLimits limits;
+    private final LoadBudget loads;
+    private final Overloads overloads;
+    private final Allowance operations;
+    private final GatheredAnswers gathered;
+    private final Outboxes outboxes;
+    private final ClientGates gates;
+    private final EarlyEviction eviction;
+    private volatile long entries;
+    private volatile boolean closed;
+
+    /** @param maps whose store is ours */
+    public HeapGuard(
+            NodeEngineImpl engine,
+            Set<String> maps,
+            ShardLanes[] lanesByPartition,
+            HeapLimits limits,
+            LoadBudget loads,
+            Overloads overloads,
+            MeterRegistry meters) {
+        this.engine = engine;
+        this.maps = maps;
+        this.limits = limits;
+        this.loads = loads;
+        this.overloads = overloads;
+        this.operations = new Allowance(limits.operations(), System::nanoTime);
+        this.gathered = new GatheredAnswers(engine, limits);
+        this.outboxes = new Outboxes(limits, engine.getNode().getClientEngine(), overloads);
+        Counter pauses = Counter.builder("throughline.heap.pauses")
+                .description("Times that the member stopped reading from a client because memory was short")
+                .register(meters);
+        this.gates = new ClientGates(limits, lanesByPartition, outboxes, overloads, pauses);
+        Counter evicted = Counter.builder("throughline.heap.evictions")
+                .description("Entries that their owner evicted before they expired because memory was short")
+                .register(meters);
+        this.eviction = new EarlyEviction(engine, maps, limits, evicted);
+        gauge(meters, "entries", guard -> guard.entries);
+        gauge(meters, "requests", HeapGuard::requests);
+        gauge(meters, "loads", guard -> guard.loads.held());
+        gauge(meters, "answers", HeapGuard::answers);
+    }
+
+    private void gauge(MeterRegistry meters, String holder, ToDoubleFunction<HeapGuard> bytes) {
+        Gauge.builder("throughline.heap.held", this, bytes)
+                .description("Bytes of the heap that entries, requests, loads and answers hold")
+                .baseUnit("bytes")
+                .tag("by", holder)
+                .register(meters);
+    }
+
+    /** Must be called before the first of the maps is used. Clients that are connected already get no gate. */
+    public void start() {
+        if (BuildInfoProvider.getBuildInfo().isEnterprise()) {
+            log.warn("on Hazelcast Enterprise large values can fill the heap (docs/stock-member.md)");
+            return;
+        }
+        ((ServiceManagerImpl) engine.getServiceManager()).registerService(SERVICE_NAME, this);
+        try {
+            QueryAnswers.putInto(engine, maps, limits, overloads);
+            if (engine.getNode().getClientEngine() instanceof ClientEngineImpl clients) {
+                gates.putInto(clients);
+            }
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+            log.warn(
+                    "this Hazelcast differs from 5.7.0 ({}), so clients' requests and answers can fill the heap",
+                    unknown.toString());
+        }
+        Thread thread = new Thread(this::watch, "throughline-heap");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Clients that wait are woken from here, so no failure may end this thread. */
+    private void watch() {
+        while (!closed) {
+            LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
+            try {
+                check();
+            } catch (RuntimeException | Error fault) {
+                log.error("the heap could not be checked", fault);
+            }
+        }
+    }
+
+    private void check() {
+        outboxes.check();
+        gates.check(entriesFillHeap());
+        entries = eviction.held();
+        loads.block(entriesFillHeap() || outboxes.isFull());
+        long limit = limitOfEntries();
+        if (entries > limit) {
+            eviction.shrink(entries, limit);
+        }
+    }
+
+    /** A value on its way to a shard or a backup is copied, and so is one that was loaded. */
+    private long limitOfEntries() {
+        return limits.entries(2 * (requests() + loads.held()) + answers());
+    }
+
+    /** A client's write counts in both. */
+    private long requests() {
+        return Math.max(gates.held(), operations.held());
+    }
+
+    private long answers() {
+        return outboxes.held() + gathered.held();
+    }
+
+    /** Whether entries that nobody has asked for would only push others out. */
+    public boolean isShortOfRoom() {
+        return EarlyEviction.isNearLimit(entries, limits.entries(0));
+    }
+
+    boolean entriesFillHeap() {
+        return entries > limits.entriesAtMost();
+    }
+
+    NodeEngineImpl engine() {
+        return engine;
+    }
+
+    HeapLimits limits() {
+        return limits;
+    }
+
+    LoadBudget loads() {
+        return loads;
+    }
+
+    Overloads overloads() {
+        return overloads;
+    }
+
+    Allowance operations() {
+        return operations;
+    }
+
+    GatheredAnswers gathered() {
+        return gathered;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,112 @@
+package io.throughline.mapstore.heap;
+
+import java.lang.management.ManagementFactory;
+import java.util.Locale;
+
+/**
+ * How a member divides its heap. All limits are in bytes, and docs/sizing.md lists them.
+ *
+ * <p>The shares add up to more than is safe, because they are rarely all in use. When they are, the entries make room: the shards have
+ * their rows.
+ *
+ * @param heap the size of the heap
+ * @param largestValue the largest {@code max-value-bytes} of any map; one such value always fits
+ * @param roundsUp whether a large value may take twice its size in the heap
+ */
+public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
+
+    /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/sizing.md). */
+    private static final int UNCOUNTED_BYTES_OF_ENTRY = 100;
+
+    /** Entries and operations up to this size count as small. */
+    public static final int SMALL_BYTES = 1 << 10;
+
+    /** Covers the key and the envelope that travel with a value. */
+    private static final int BYTES_AROUND_VALUE = 64 << 10;
+
+    /**
+     * G1 divides the heap into about 2,048 regions, and gives whole regions to an array of half a region or more. A value of 1 MiB then
+     * takes 2 MiB. The serial and parallel collectors, whose full collections have "MarkSweep" in their names, waste nothing.
+     */
+    public static HeapLimits ofThisJvm(int largestValue) {
+        long heap = Runtime.getRuntime().maxMemory();
+        boolean compacts = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .anyMatch(collector -> collector.getName().contains("MarkSweep"));
+        return new HeapLimits(heap, largestValue, !compacts && largestValue >= heap / 4096);
+    }
+
+    /** Entries and backup copies in memory, while everything else holds {@code others} bytes. */
+    public long entries(long others) {
+        return Math.max(heap / 10, heap * 2 / 5 - (roundsUp ? 2 * others : others));
+    }
+
+    /** Entries exceed this only if they cannot be evicted, or not fast enough. Nothing large is added then. */
+    public long entriesAtMost() {
+        return heap / 2;
+    }
+
+    /** What {@code count} entries take in the heap, given Hazelcast's estimate for them. */
+    public long weightOfEntries(long estimate, int count) {
+        return estimate + (long) count * UNCOUNTED_BYTES_OF_ENTRY + (roundsUp ? largePart(estimate, count) : 0);
+    }
+
+    /** How much of the estimate for {@code count} entries is due to large values. */
+    public static long largePart(long estimate, int count) {
+        return Math.max(0, estimate - (long) count * SMALL_BYTES);
+    }
+
+    /** Requests of clients that have not been answered, for all shards together. It also bounds a single request. */
+    public long requests() {
+        return share(8);
+    }
+
+    /** Values of the operations that wait in partitions, whoever sent them. Clients are slowed down well before this is reached. */
+    public long operations() {
+        return share(4);
+    }
+
+    /** Rows that were loaded for operations that have not ended. Further large loads wait. */
+    public long loads() {
+        return loadsAtMost() / 2;
+    }
+
+    /** An operation that already holds rows may go on up to this limit, so that it can end and free them. */
+    public long loadsAtMost() {
+        return share(8);
+    }
+
+    /** Large rows that wait to be loaded. They take no heap yet, but a longer queue would only end in timeouts. */
+    public long waitingLoads() {
+        return Math.max(heap / 2, loadsAtMost());
+    }
+
+    /** The values that one query reads from a shard, unless a single value is larger. */
+    public int query() {
+        return (int) Math.min(8 << 20, heap / 128);
+    }
+
+    /** Answers that clients have not read yet. */
+    public long answers() {
+        return share(4);
+    }
+
+    /** An answer that one member gathers from all members, such as that of {@code values} or {@code executeOnKeys}. */
+    public long gatheredAnswer() {
+        return share(8);
+    }
+
+    /** Each member's part of {@link #gatheredAnswer}. */
+    public long gatheredAnswerOfOneOf(int members) {
+        return Math.max(gatheredAnswer() / Math.max(1, members), (long) largestValue + BYTES_AROUND_VALUE);
+    }
+
+    private long share(int divisor) {
+        return Math.max(heap / divisor / (roundsUp ? 2 : 1), (long) largestValue + BYTES_AROUND_VALUE);
+    }
+
+    /** Names a limit in an error message. */
+    public String describe(long limit) {
+        return String.format(
+                Locale.ROOT, "%.1f MiB, the limit for a heap of %d MiB", limit / (double) (1 << 20), heap >> 20);
+    }
+}
