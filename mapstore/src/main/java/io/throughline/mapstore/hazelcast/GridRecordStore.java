@@ -53,7 +53,7 @@ final class GridRecordStore extends DefaultRecordStore {
     private final WholeMaps wholeMaps;
     private final AtomicInteger loading = new AtomicInteger();
     private final TransactionLocks transactionLocks = new TransactionLocks(this);
-    private final OperationQueue queue = new OperationQueue(transactionLocks);
+    private final OperationQueue queue = new OperationQueue(CountedOperations.of(this), transactionLocks);
     private Map<Data, Object> asIfInMemory = Map.of();
 
     /**

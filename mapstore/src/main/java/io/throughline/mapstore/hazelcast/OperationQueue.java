@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast;
 import com.hazelcast.map.impl.operation.MapOperation;
 import java.util.AbstractSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
@@ -12,10 +11,12 @@ import java.util.Set;
  */
 final class OperationQueue extends AbstractSet<MapOperation> {
 
-    private final Set<MapOperation> operations = new LinkedHashSet<>();
+    private final Set<MapOperation> operations;
     private final TransactionLocks locks;
 
-    OperationQueue(TransactionLocks locks) {
+    /** @param operations is empty, and keeps the order of arrival */
+    OperationQueue(Set<MapOperation> operations, TransactionLocks locks) {
+        this.operations = operations;
         this.locks = locks;
     }
 
