@@ -1,5 +1,6 @@
 package io.throughline.cli;
 
+import io.throughline.cli.terminal.Sentence;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a command with an exit code and a message for the user: what happened, and the way out. */
@@ -14,6 +15,21 @@ public final class CommandFailed extends RuntimeException {
     public CommandFailed(ExitCode exitCode, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
+    }
+
+    /**
+     * Reports an error of the command itself.
+     *
+     * @param wayOn sentences that say what was done and how to go on, each after a space; may be empty
+     */
+    public static CommandFailed defect(Throwable cause, String wayOn) {
+        String what = cause instanceof OutOfMemoryError
+                ? "The command ran out of memory (" + cause.getMessage() + ") with a heap of "
+                        + (Runtime.getRuntime().maxMemory() >> 20)
+                        + " MiB. Give it a larger one, such as with _JAVA_OPTIONS=-Xmx4g."
+                : "This should not have happened: " + Sentence.of(cause.toString())
+                        + " GRID_DEBUG=1 shows where it comes from.";
+        return new CommandFailed(ExitCode.DEFECT, what + wayOn, cause);
     }
 
     public ExitCode exitCode() {

@@ -17,8 +17,20 @@ public final class GridMain {
         setIfMissing("hazelcast.phone.home.enabled", "false");
         StandardOutput output = StandardOutput.install();
         CommandLine commandLine = commandLine();
-        int status = commandLine.execute(arguments);
+        if (arguments.length > 0 && List.of("import", "export").contains(arguments[0])) {
+            CrashGuard.install(failure -> Grid.report(failure, commandLine));
+        }
+        int status = execute(commandLine, arguments);
         System.exit(status > ExitCode.NO.status() ? status : arrived(output, commandLine, status));
+    }
+
+    /** Picocli handles exceptions only. An error would end the JVM with 1, which means that the answer is no. */
+    private static int execute(CommandLine commandLine, String[] arguments) {
+        try {
+            return commandLine.execute(arguments);
+        } catch (Error e) {
+            return Grid.report(CommandFailed.defect(e, ""), commandLine);
+        }
     }
 
     /**

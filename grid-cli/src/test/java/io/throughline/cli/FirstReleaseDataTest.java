@@ -183,10 +183,8 @@ class FirstReleaseDataTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Since then an import asks for quotes around a key that begins with a space (docs/releases.md). */
     private Path copied(String file) throws IOException {
-        String text = Files.readString(DATA.resolve(file)).replace("\n spaces ,", "\n\" spaces \",");
-        return Files.writeString(directory.path().resolve(file), text);
+        return Files.copy(DATA.resolve(file), directory.path().resolve(file));
     }
 
     private void sql(GridState.Shard shard, String database, String sql) throws SQLException {

@@ -12,12 +12,17 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.shards.NodeConnections;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -25,8 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.PGConnection;
@@ -176,6 +183,119 @@ class TransferTest {
         assertThat(result.json().path("skipped").asInt()).isEqualTo(2);
         assertThat(result.err()).contains("line 2: not JSON").contains("line 3: [REFUSED KEY_INVALID]");
         grid.grid("get", "kv", "s-4").expect(ExitCode.DONE);
+    }
+
+    @Test
+    void an_import_that_skips_every_entry_fails() throws IOException {
+        Path file = file("all-bad.ndjson", List.of("nonsense", "{\"key\":\"\",\"value\":\"no key\"}"));
+
+        Result result = grid.grid("import", "kv", file.toString(), "--skip-bad", "--json")
+                .expect(ExitCode.BAD_INPUT);
+
+        assertThat(result.json().path("skipped").asInt()).isEqualTo(2);
+        assertThat(result.err()).contains("Nothing was imported");
+    }
+
+    @Test
+    void a_name_that_ends_in_gz_is_exported_as_gzip_and_imported_again() throws IOException {
+        grid.grid("put", "blobs", "gzipped", "AAEC").expect(ExitCode.DONE);
+        Path file = grid.newFile("blobs.csv.gz");
+
+        grid.grid("export", "blobs", file.toString()).expect(ExitCode.DONE);
+        grid.grid("remove", "blobs", "gzipped").expect(ExitCode.DONE);
+        grid.grid("import", "blobs", file.toString()).expect(ExitCode.DONE);
+
+        assertThat(grid.shell("gzip -dc " + file).expect(ExitCode.DONE).out()).contains("gzipped,AAEC\n");
+        assertThat(grid.grid("get", "blobs", "gzipped").out().strip()).isEqualTo("AAEC");
+    }
+
+    @Test
+    void an_export_resumes_in_gzip_after_a_key_with_quotes_and_backslashes() throws IOException {
+        List<String> lines = List.of("{\"key\":\"q'\\\\1\",\"value\":\"1\"}", "{\"key\":\"q'\\\\2\",\"value\":\"2\"}");
+        grid.grid("import", "kv", file("quotes.ndjson", lines).toString()).expect(ExitCode.DONE);
+        Path file = grid.newFile("resumed.ndjson.gz");
+        Files.writeString(file, "written after the checkpoint");
+        Files.writeString(grid.newFile("resumed.ndjson.gz.checkpoint"), """
+                {"map":"kv","format":"NDJSON in gzip","bytes":0,"entries":0,"ranges":[
+                 {"shard":"shard-1","after":"q'\\\\1","to":"q'\\\\2","last":null,"done":false},
+                 {"shard":"shard-2","after":"q'\\\\1","to":"q'\\\\2","last":null,"done":false}]}""");
+
+        grid.grid("export", "kv", file.toString()).expect(ExitCode.DONE);
+
+        assertThat(grid.shell("gzip -dc " + file).expect(ExitCode.DONE).out()).isEqualTo(lines.get(1) + "\n");
+    }
+
+    @Test
+    void csv_warns_of_formulas_and_the_spreadsheet_form_has_none() throws IOException {
+        grid.grid("put", "kv", "formula", "=1+1").expect(ExitCode.DONE);
+        Path plain = grid.newFile("formulas.csv");
+        Path marked = grid.newFile("marked.csv");
+
+        Result exact = grid.grid("export", "kv", plain.toString()).expect(ExitCode.DONE);
+        Result asText = grid.grid("export", "kv", marked.toString(), "--format", "spreadsheet")
+                .expect(ExitCode.DONE);
+
+        assertThat(exact.err()).contains("as a formula", "--format spreadsheet");
+        assertThat(Files.readAllLines(plain)).contains("formula,=1+1");
+        assertThat(asText.err()).isEmpty();
+        assertThat(Files.readAllLines(marked)).contains("\"'formula\",\"'=1+1\"");
+    }
+
+    @Test
+    void a_line_that_is_larger_than_the_heap_is_refused_with_its_number() {
+        Result result = grid.shell("{ echo; head -c 100000000 /dev/zero | tr '\\0' x; }"
+                        + " | _JAVA_OPTIONS=-Xmx64m grid import kv -")
+                .expect(ExitCode.BAD_INPUT);
+
+        assertThat(result.err()).contains("line 2: longer than the limit");
+    }
+
+    @Test
+    @Tag("faults")
+    void large_values_go_in_and_out_with_a_small_heap_and_across_lost_connections() throws Exception {
+        String value = "0123456789".repeat(100_000);
+        List<String> keys = IntStream.range(0, 150).mapToObj(i -> "large-" + i).toList();
+        Path in = file("large.csv", List.of("key,value"));
+        for (String key : keys) {
+            Files.writeString(in, key + "," + value + "\n", StandardOpenOption.APPEND);
+        }
+        Path out = grid.newFile("large-out.csv");
+        try {
+            grid.shell("mkfifo " + out + " && _JAVA_OPTIONS=-Xmx64m grid import kv " + in)
+                    .expect(ExitCode.DONE);
+            CompletableFuture<Result> export = CompletableFuture.supplyAsync(
+                    () -> grid.shell("_JAVA_OPTIONS=-Xmx64m grid export kv - --format csv > " + out));
+
+            try (BufferedReader pipe = Files.newBufferedReader(out)) {
+                // The export can't finish while nobody reads the pipe.
+                await().atMost(Duration.ofMinutes(1)).until(() -> endExportConnections() > 0);
+                assertThat(pipe.lines()
+                                .filter(line -> line.endsWith("," + value))
+                                .map(line -> line.substring(0, line.indexOf(','))))
+                        .containsExactlyInAnyOrderElementsOf(keys);
+            }
+            export.get().expect(ExitCode.DONE);
+        } finally { // other tests export this map
+            Path emptied = file("emptied.csv", List.of("key,value", String.join(",\"\"\n", keys) + ",\"\""));
+            grid.grid("import", "kv", emptied.toString()).expect(ExitCode.DONE);
+        }
+    }
+
+    /** Ends the sessions that are sending rows to an export, as a failover would, and returns their number. */
+    private int endExportConnections() throws SQLException {
+        GridConfig config = RunningGrid.in(new GridDirectory(grid.directory())).config();
+        int ended = 0;
+        for (ShardConfig shard : config.shards()) {
+            try (Connection primary = NodeConnections.of(config).primary(shard, 30);
+                    Statement statement = primary.createStatement();
+                    ResultSet count =
+                            statement.executeQuery("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"
+                                    + " WHERE query LIKE 'COPY (SELECT key, value%' AND wait_event = 'ClientWrite'")) {
+                count.next();
+                ended += count.getInt(1);
+            }
+        }
+        return ended;
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.hazelcast.client.HazelcastClientOfflineException;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.terminal.Sentence;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.internal.CodedMessage;
 
 /**
@@ -42,6 +43,11 @@ public record Failure(Outcome outcome, String code, String message) {
     /** The same key and value would be refused again. */
     public boolean entryIsAtFault() {
         return code.startsWith("KEY_") || code.startsWith("VALUE_");
+    }
+
+    /** The grid asks its clients to slow down. */
+    public boolean isOverload() {
+        return code.equals(ErrorCode.OVERLOADED.name());
     }
 
     /** @param write names it, for errors of Hazelcast's own, which don't */

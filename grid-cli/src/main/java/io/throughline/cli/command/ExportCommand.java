@@ -27,7 +27,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Writes all entries of a map to a file, as import reads them.",
+            "Writes all entries of a map to a file, as import reads them. A name that ends in .gz gets gzip.",
+            "CSV is exact; --format spreadsheet writes CSV whose cells a spreadsheet opens as text.",
             "Reads the shards, not the cache, in ranges of keys; each entry is as it was when it was read.",
             "An export that was broken off goes on where it was, by the checkpoint file beside the output."
         },
@@ -36,7 +37,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  ./grid export kv kv.ndjson",
             "  ./grid export documents documents.csv",
-            "  ./grid export kv - | gzip > kv.ndjson.gz"
+            "  ./grid export kv kv.ndjson.gz",
+            "  ./grid export kv for-excel.csv --format spreadsheet"
         })
 final class ExportCommand implements Callable<Integer> {
 

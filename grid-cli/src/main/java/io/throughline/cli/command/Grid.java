@@ -3,7 +3,6 @@ package io.throughline.cli.command;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridCommand;
-import io.throughline.cli.terminal.Sentence;
 import io.throughline.localpostgres.LocalPostgresException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,11 +100,7 @@ public final class Grid implements Callable<Integer> {
         if (thrown instanceof LocalPostgresException says) {
             return new CommandFailed(ExitCode.FAILED, String.valueOf(says.getMessage()), says);
         }
-        return new CommandFailed(
-                ExitCode.DEFECT,
-                "This should not have happened: " + Sentence.of(thrown.toString())
-                        + " GRID_DEBUG=1 shows where it comes from.",
-                thrown);
+        return CommandFailed.defect(thrown, "");
     }
 
     private static int misused(ParameterException mistake, String[] arguments) {

@@ -14,7 +14,9 @@ import io.throughline.cli.transfer.CsvOptions;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.ImportFile;
 import io.throughline.cli.transfer.ImportJob;
+import io.throughline.cli.transfer.LineLimit;
 import io.throughline.cli.transfer.MapFormat;
+import io.throughline.mapstore.config.GridMapConfig;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes the entries of a file into a map, many at once.",
             "NDJSON: {\"key\":\"a\",\"value\":...}, one to a line. CSV: a header with key and value, fields"
-                    + " between , ; | or tabs. Bytes are Base64. The last entry of a key wins.",
+                    + " between , ; | or tabs. Bytes are Base64. The last entry of a key wins."
+                    + " The file may be compressed with gzip.",
             "An import that was broken off goes on where it was, by the checkpoint file beside the input."
         },
         mixinStandardHelpOptions = true,
@@ -43,7 +46,7 @@ import picocli.CommandLine.Spec;
             "  ./grid import documents export.csv --key-column id --value-column body",
             "  ./grid import kv from-windows.csv --encoding windows-1252",
             "  psql -c 'COPY t TO STDOUT (HEADER)' | ./grid import kv - --format csv --escapes",
-            "  zcat big.ndjson.gz | ./grid import kv - --skip-bad"
+            "  ./grid import kv big.ndjson.gz --skip-bad"
         })
 final class ImportCommand implements Callable<Integer> {
 
@@ -95,10 +98,13 @@ final class ImportCommand implements Callable<Integer> {
             names = "--in-flight",
             paramLabel = "N",
             defaultValue = "256",
-            description = "Entries under way at once. Default: ${DEFAULT-VALUE}")
+            description = "The most entries under way at once; fewer if they are large or the grid is overloaded."
+                    + " Default: ${DEFAULT-VALUE}")
     private int inFlight;
 
-    @Option(names = "--skip-bad", description = "Name malformed and refused entries and leave them out.")
+    @Option(
+            names = "--skip-bad",
+            description = "Name malformed and refused entries and leave them out. Fails if no entry remains.")
     private boolean skipBad;
 
     @Option(names = "--restart", description = "Begin from the start, whatever a checkpoint says.")
@@ -126,17 +132,27 @@ final class ImportCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.FAILED, file + " does not exist or can't be read.");
         }
         RunningGrid running = RunningGrid.in(grid.directory());
-        MapFormat values = MapFormat.of(running.map(map).valueFormat());
+        GridMapConfig target = running.map(map);
+        MapFormat values = MapFormat.of(target.valueFormat());
+        LineLimit limit =
+                LineLimit.of(target.maxValueBytes(), Runtime.getRuntime().maxMemory());
         HazelcastInstance client = running.connect();
         try {
             CsvOptions csv = new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull);
             ImportJob job = new ImportJob(
-                    new ImportFile(file, wanted, encoding, values, csv),
+                    new ImportFile(file, wanted, encoding, values, csv, limit),
                     client.getMap(map),
                     new ImportJob.Options(inFlight, skipBad, restart, retryFor.duration()),
                     screen::sayRaw,
                     ProgressLine.onStandardError());
-            print(screen, job.run());
+            ImportJob.Report report = job.run();
+            print(screen, report);
+            if (report.skippedAll()) {
+                throw new CommandFailed(
+                        ExitCode.BAD_INPUT,
+                        "Nothing was imported, because every entry of " + file + " was skipped. The lines above say"
+                                + " why; check the map, --format and --encoding.");
+            }
         } finally {
             client.getLifecycleService().terminate();
         }

@@ -2,6 +2,9 @@ package io.throughline.cli.shards;
 
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -11,12 +14,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.PGCopyInputStream;
 
 /** How a map's rows are read from one shard, in SQL. */
 public final class ExportStatements {
 
-    /** Rows that a cursor brings at once: a value may have a MiB. */
-    private static final int FETCH_ROWS = 64;
+    /** The signature and the flags with which COPY's binary format begins. */
+    private static final int COPY_HEADER_BYTES = 15;
 
     private static final int SAMPLE_KEYS = 2_000;
 
@@ -58,38 +63,58 @@ public final class ExportStatements {
     }
 
     /**
-     * Reads the rows with {@code after < key <= to}, in order, in one read-only transaction with a cursor. Tombstones are
-     * left out.
+     * Reads the rows with {@code after < key <= to}, in order, in one transaction. Tombstones are left out. After an
+     * exception the connection must be closed.
+     *
+     * <p>COPY delivers one row at a time, whatever its size. A cursor fetches a fixed number of rows, which is either too few
+     * for small values or too many for large ones.
      *
      * @param after null for the first key
      * @param to null for the last key
      */
     public void read(Connection connection, @Nullable String after, @Nullable String to, RowConsumer rows)
             throws SQLException, InterruptedException {
-        connection.setAutoCommit(false); // a cursor lives in a transaction
-        String sql = "SELECT key, value FROM " + map.table() + " WHERE value IS NOT NULL"
-                + (after == null ? "" : " AND key > ?") + (to == null ? "" : " AND key <= ?") + " ORDER BY key";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            int parameter = 1;
-            if (after != null) {
-                statement.setString(parameter++, after);
-            }
-            if (to != null) {
-                statement.setString(parameter, to);
-            }
-            statement.setFetchSize(FETCH_ROWS);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    rows.row(row.getString(1), value(row));
-                }
-            }
+        PGConnection postgres = connection.unwrap(PGConnection.class);
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            // The one statement lasts as long as the range's export. The socket's timeout still notices a silent
+            // server.
+            statement.execute("SET LOCAL statement_timeout = 0");
+        }
+        // COPY takes no parameters.
+        String sql = "COPY (SELECT key, value FROM " + map.table() + " WHERE value IS NOT NULL"
+                + (after == null ? "" : " AND key > '" + postgres.escapeLiteral(after) + "'")
+                + (to == null ? "" : " AND key <= '" + postgres.escapeLiteral(to) + "'")
+                + " ORDER BY key) TO STDOUT (FORMAT binary)";
+        try {
+            readRows(new DataInputStream(new PGCopyInputStream(postgres, sql)), rows);
+        } catch (IOException e) {
+            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.toString(), e);
         }
         connection.commit();
     }
 
-    private String value(ResultSet row) throws SQLException {
+    /** The layout is that of "Binary Format" in PostgreSQL's page on COPY. Text and json are sent as their UTF-8. */
+    private void readRows(DataInputStream copy, RowConsumer rows) throws IOException, InterruptedException {
+        copy.readFully(new byte[COPY_HEADER_BYTES]);
+        field(copy); // the header's extension
+        while (copy.readShort() >= 0) {
+            rows.row(new String(field(copy), StandardCharsets.UTF_8), value(field(copy)));
+        }
+        if (copy.read() >= 0) { // reading to the end also completes the statement
+            throw new IOException("COPY has sent data after its trailer");
+        }
+    }
+
+    private static byte[] field(DataInputStream copy) throws IOException {
+        byte[] field = new byte[copy.readInt()];
+        copy.readFully(field);
+        return field;
+    }
+
+    private String value(byte[] column) {
         return map.valueFormat() == ValueFormat.BINARY
-                ? Base64.getEncoder().encodeToString(row.getBytes(2))
-                : row.getString(2);
+                ? Base64.getEncoder().encodeToString(column)
+                : new String(column, StandardCharsets.UTF_8);
     }
 }

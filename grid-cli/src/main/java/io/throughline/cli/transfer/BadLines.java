@@ -23,8 +23,4 @@ final class BadLines {
             report.accept("… more lines are malformed; their number is told at the end");
         }
     }
-
-    long count() {
-        return count.get();
-    }
 }

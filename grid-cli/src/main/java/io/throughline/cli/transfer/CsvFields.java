@@ -6,9 +6,18 @@ import java.util.List;
 /**
  * One record of CSV cut into its fields.
  *
- * @param problem empty if it is complete
+ * @param fields those before the first problem
+ * @param quoteIsOpen whether the text ends inside a quoted field, even if an earlier field has a problem
+ * @param problem the first one; empty if the record is complete
  */
 record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
+
+    static final String NEVER_CLOSED = "has a quote that is never closed";
+
+    /** Four times the columns of a spreadsheet. Without a limit, a long line of separators would fill the heap. */
+    private static final int MOST_FIELDS = 1 << 16;
+
+    private static final String TOO_MANY_FIELDS = "has more than " + MOST_FIELDS + " fields";
 
     private static final String ESCAPES = "\\bfnrtv";
     private static final String ESCAPED = "\\\b\f\n\r\t\u000B";
@@ -29,7 +38,9 @@ record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
         boolean isNull = text.isEmpty(); // a line that was left empty, not one of COPY's
         for (int at = 0; at < text.length(); at++) {
             char c = text.charAt(at);
-            if (c == separator) {
+            if (fields.size() == MOST_FIELDS) {
+                return new CsvFields(fields, false, TOO_MANY_FIELDS);
+            } else if (c == separator) {
                 fields.add(new CsvField(value.toString(), !isNull));
                 value.setLength(0);
                 isNull = false;
@@ -63,35 +74,39 @@ record CsvFields(List<CsvField> fields, boolean quoteIsOpen, String problem) {
                 && escaped(text, '\t').complete();
     }
 
+    /** Reads on after a problem, to find out whether the record continues on the next line. */
     static CsvFields split(CharSequence text, char separator) {
         List<CsvField> fields = new ArrayList<>();
+        String problem = "";
         int at = 0;
         while (true) {
             StringBuilder value = new StringBuilder();
+            String flaw = fields.size() == MOST_FIELDS ? TOO_MANY_FIELDS : "";
             int quote = skipSpaces(text, at, separator);
             boolean quoted = quote < text.length() && text.charAt(quote) == '"';
             if (quoted) {
                 at = quoted(text, quote + 1, value);
                 if (at < 0) {
-                    return new CsvFields(fields, true, "has a quote that is never closed");
+                    return new CsvFields(fields, true, problem.isEmpty() ? NEVER_CLOSED : problem);
                 }
                 at = skipSpaces(text, at, separator);
                 if (at < text.length() && text.charAt(at) != separator) {
-                    return new CsvFields(
-                            fields, false, "has something behind a closing quote; a quote inside is doubled");
+                    flaw = "has something behind a closing quote; a quote inside is doubled";
+                    at = plain(text, at, separator, value);
                 }
             } else {
                 at = plain(text, at, separator, value);
                 if (value.indexOf("\"") >= 0) {
-                    return new CsvFields(
-                            fields,
-                            false,
-                            "has a quote inside a field that is not quoted; quote the field, and double the quote inside");
+                    flaw =
+                            "has a quote inside a field that is not quoted; quote the field, and double the quote inside";
                 }
             }
-            fields.add(new CsvField(value.toString(), quoted));
+            problem = problem.isEmpty() ? flaw : problem;
+            if (problem.isEmpty()) {
+                fields.add(new CsvField(value.toString(), quoted));
+            }
             if (at >= text.length()) {
-                return new CsvFields(fields, false, "");
+                return new CsvFields(fields, false, problem);
             }
             at++;
         }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param key from 0
  * @param value from 0
  * @param escapes as in {@link CsvOptions}
+ * @param origin which export writes this header, if any does
  */
 record CsvHeader(
         char separator,
@@ -25,14 +26,26 @@ record CsvHeader(
         int key,
         int value,
         CsvPadding padding,
-        @Nullable Boolean escapes) {
+        @Nullable Boolean escapes,
+        Origin origin) {
+
+    enum Origin {
+        /** The file begins with exactly the bytes that a CSV export of every release begins with. */
+        EXPORT,
+        /** The names are marked as text, as {@link SpreadsheetWriter} marks all cells. */
+        SPREADSHEET_EXPORT,
+        OTHER
+    }
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
     /** So many lines may a title take above it. */
     private static final int LOOKED_AT = 10;
 
-    private static final int SHOWN = 200;
+    /** The header is split anew for each line that a quoted name adds, so its size needs a limit. */
+    private static final int MOST_LINES = 100;
+
+    private static final int MOST_CHARACTERS = 1 << 20;
 
     /**
      * The first line that names both columns; above it may stand a title, which fills one field.
@@ -63,6 +76,23 @@ record CsvHeader(
         return fields.equals(names);
     }
 
+    /**
+     * Whether the first release's export may have written this row. It quoted a field only for a comma, a quote or a line
+     * break, or if {@link String#isBlank} was true of it. So spaces around a key, no-break spaces alone, and the entry
+     * {@code key,value} stand without quotes there.
+     */
+    boolean mayBeExported(List<CsvField> fields) {
+        return origin == Origin.EXPORT
+                && fields.size() == names.size()
+                && fields.stream()
+                        .allMatch(field -> field.quoted() || !field.text().isBlank());
+    }
+
+    /** Returns the text that a cell stands for. */
+    String content(String cell) {
+        return origin == Origin.SPREADSHEET_EXPORT ? SpreadsheetText.unmarked(cell) : cell;
+    }
+
     CsvFields split(CharSequence text) {
         return split(text, separator, escapes);
     }
@@ -86,7 +116,7 @@ record CsvHeader(
             row = lines.peek();
         }
         List<CsvField> first = row == null ? List.of() : split(row.text()).fields();
-        return new CsvHeader(separator, names, key, value, CsvPadding.of(names, first), escapes);
+        return new CsvHeader(separator, names, key, value, CsvPadding.of(names, first), escapes, origin);
     }
 
     private static @Nullable Line next(LineReader lines) throws IOException {
@@ -97,6 +127,10 @@ record CsvHeader(
         if (line != null && !line.flaw().isEmpty()) {
             throw new IllegalArgumentException("line " + line.number() + ": " + line.flaw());
         }
+        if (line != null && line.text().length() > MOST_CHARACTERS) {
+            throw new IllegalArgumentException("line " + line.number() + ": is longer than " + MOST_CHARACTERS
+                    + " characters, and no header stands above it; a header such as key,value is missing");
+        }
         return line;
     }
 
@@ -105,27 +139,44 @@ record CsvHeader(
         Line whole = first;
         while (isOpen(whole, separators)) {
             Line more = lines.read();
-            if (more == null || !more.flaw().isEmpty() || whole.text().length() > LineReader.LONGEST_LINE_BYTES) {
-                throw new IllegalArgumentException("line " + first.number() + ": has a quote that is never closed");
+            if (more == null
+                    || !more.flaw().isEmpty()
+                    || more.number() - first.number() >= MOST_LINES
+                    || whole.text().length() + more.text().length() > MOST_CHARACTERS) {
+                throw new IllegalArgumentException("line " + first.number() + ": " + CsvFields.NEVER_CLOSED);
             }
             whole = new Line(
-                    first.number(), whole.text() + whole.terminator() + more.text(), "", more.terminator(), more.end());
+                    first.number(),
+                    whole.text() + whole.terminator() + more.text(),
+                    "",
+                    more.terminator(),
+                    more.end(),
+                    false);
         }
         return whole;
     }
 
     private static boolean isOpen(Line line, List<Character> separators) {
         return separators.stream()
-                .anyMatch(separator -> CsvFields.split(line.text(), separator).quoteIsOpen());
+                .anyMatch(separator ->
+                        CsvFields.split(line.text(), separator).problem().equals(CsvFields.NEVER_CLOSED));
     }
 
     private static Optional<CsvHeader> of(Line line, char separator, CsvOptions options) {
         List<CsvField> names = split(line.text(), separator, options.escapes()).fields();
+        boolean asExported =
+                line.end() == CsvWriter.HEADER.length() && (line.text() + line.terminator()).equals(CsvWriter.HEADER);
+        Origin origin = asExported ? Origin.EXPORT : Origin.OTHER;
         int key = column(line, names, options.keyColumn());
         int value = column(line, names, options.valueColumn());
+        if (key < 0 && value < 0) {
+            origin = Origin.SPREADSHEET_EXPORT;
+            key = column(line, names, SpreadsheetText.marked(options.keyColumn()));
+            value = column(line, names, SpreadsheetText.marked(options.valueColumn()));
+        }
         return key < 0 || value < 0
                 ? Optional.empty()
-                : Optional.of(new CsvHeader(separator, names, key, value, CsvPadding.NONE, options.escapes()));
+                : Optional.of(new CsvHeader(separator, names, key, value, CsvPadding.NONE, options.escapes(), origin));
     }
 
     /** By its exact name, else by one that differs in capitals and outer spaces only; -1 for none. */
@@ -168,7 +219,7 @@ record CsvHeader(
         String missing = column(header, names, options.keyColumn()) < 0 ? options.keyColumn() : options.valueColumn();
         String found = names.stream().map(CsvField::text).collect(Collectors.joining(", "));
         return new IllegalArgumentException("line " + header.number() + ": the header has no column '" + missing
-                + "', only " + (found.length() > SHOWN ? found.substring(0, SHOWN) + "…" : found)
+                + "', only " + Excerpt.of(found)
                 + "; name the columns with --key-column and --value-column, and with --separator what stands between them"
                 + " if it is none of , ; | and tab. If this is an entry already, put a line with the names above it");
     }

@@ -17,6 +17,7 @@ final class CsvReader implements EntryReader {
     private final Consumer<String> say;
     private boolean saidNull;
     private boolean saidQuotes;
+    private boolean saidSpaces;
 
     /** @param say takes what a user should know of the file */
     CsvReader(LineReader lines, CsvHeader header, boolean skipNull, Consumer<String> say) {
@@ -39,41 +40,59 @@ final class CsvReader implements EntryReader {
 
     /** Null if it holds no entry. */
     private @Nullable Parsed record(Line first) throws IOException {
-        if (!first.flaw().isEmpty()) {
-            return malformed(first, first, first.flaw());
+        if (first.hidesOpenQuote() && !Boolean.TRUE.equals(header.escapes())) {
+            return withoutEnd(first, first, "has a quote that is not closed, and is " + first.flaw());
         }
         CsvFields fields = header.split(first.text());
-        return fields.quoteIsOpen() ? overSeveralLines(first) : entry(first, first, fields);
+        if (fields.quoteIsOpen()) {
+            return overSeveralLines(first);
+        }
+        return first.flaw().isEmpty() ? entry(first, first, fields) : malformed(first, first, first.flaw());
     }
 
-    /** Doubled quotes count twice, so a quote is open while their number is odd. */
+    /**
+     * If the quotes of such a record are wrong, its lines may be rows that a stray quote has swallowed, or parts of one value.
+     * Skipping them could lose rows uncounted, and reading them as rows could overwrite keys with parts of a value.
+     */
     private @Nullable Parsed overSeveralLines(Line first) throws IOException {
         StringBuilder text = new StringBuilder(first.text());
+        String flaw = first.flaw();
+        boolean severalLines = false;
         boolean open = true;
         Line last = first;
-        while (open && text.length() < LineReader.LONGEST_LINE_BYTES) {
-            String terminator = last.terminator();
+        while (open) {
             Line more = lines.read();
             if (more == null) {
                 break;
             }
-            last = more;
-            if (!more.flaw().isEmpty()) {
-                return malformed(first, more, "line " + more.number() + " is " + more.flaw());
+            if (first.text().length() + more.end() - first.end() > lines.longestBytes()) {
+                return withoutEnd(
+                        first,
+                        more,
+                        "has a quote that is not closed within the limit of " + lines.longestBytes()
+                                + " bytes (up to line " + more.number() + ")");
             }
-            text.append(terminator).append(more.text());
-            open ^= more.text().chars().filter(c -> c == '"').count() % 2 == 1;
+            if (flaw.isEmpty() && !more.flaw().isEmpty()) {
+                flaw = "line " + more.number() + " is " + more.flaw();
+            }
+            text.append(last.terminator()).append(more.text());
+            severalLines |= !more.isBlank();
+            open = header.split("\"" + more.text()).quoteIsOpen();
+            last = more;
         }
-        return entry(first, last, header.split(text));
+        CsvFields fields = header.split(text);
+        if (!fields.complete() && severalLines) {
+            return withoutEnd(first, last, fields.problem() + extent(first, last) + escapesHint());
+        }
+        return flaw.isEmpty() ? entry(first, last, fields) : malformed(first, last, flaw);
     }
 
     private @Nullable Parsed entry(Line first, Line last, CsvFields record) {
         if (!record.complete()) {
-            String lines = first.equals(last) ? "" : " (up to line " + last.number() + ")";
-            String escapes = header.mayHaveEscapes() ? "; --escapes if PostgreSQL's COPY wrote the file as text" : "";
-            return malformed(first, last, record.problem() + lines + escapes);
+            return malformed(first, last, record.problem() + extent(first, last) + escapesHint());
         }
-        if (record.areBlank()) {
+        boolean exported = header.mayBeExported(record.fields());
+        if (record.areBlank() && !exported) {
             return null;
         }
         int count = record.fields().size();
@@ -81,9 +100,12 @@ final class CsvReader implements EntryReader {
             return malformed(
                     first,
                     last,
-                    count + " fields, but the header has " + header.names().size());
+                    count + " fields, but the header has " + header.names().size() + extent(first, last));
         }
-        if (header.isRepeatedBy(record.fields())) {
+        if (header.isRepeatedBy(record.fields()) && exported) {
+            say.accept("line " + first.number() + ": read as the key 'key' with the value 'value', as the first release"
+                    + " exported that entry. If it is the header of a second file, remove the key 'key' from the map");
+        } else if (header.isRepeatedBy(record.fields())) {
             return malformed(
                     first,
                     last,
@@ -91,11 +113,13 @@ final class CsvReader implements EntryReader {
         }
         CsvField key = record.fields().get(header.key());
         String keyText = header.padding().key(key);
-        if (key.hasOuterSpace() && keyText.equals(key.text())) {
+        if (key.hasOuterSpace() && exported) {
+            saySpaces(first, key);
+        } else if (key.hasOuterSpace() && keyText.equals(key.text())) {
             return malformed(
                     first,
                     last,
-                    "the key '" + key.text()
+                    "the key '" + Excerpt.of(key.text())
                             + "' begins or ends with a space; remove it, or quote the key if it belongs to it");
         }
         CsvField value = record.fields().get(header.value());
@@ -116,7 +140,24 @@ final class CsvReader implements EntryReader {
         if (header.mayHaveEscapes() && (key.needsNoQuotes() || value.needsNoQuotes())) {
             sayQuotes(first);
         }
-        return new Parsed.Entry(first.number(), last.end(), last.number() + 1, keyText, valueText);
+        return new Parsed.Entry(
+                first.number(), last.end(), last.number() + 1, header.content(keyText), header.content(valueText));
+    }
+
+    private static String extent(Line first, Line last) {
+        return first.number() == last.number() ? "" : " (up to line " + last.number() + ")";
+    }
+
+    private String escapesHint() {
+        return header.mayHaveEscapes() ? "; --escapes if PostgreSQL's COPY wrote the file as text" : "";
+    }
+
+    private void saySpaces(Line line, CsvField key) {
+        if (!saidSpaces) {
+            say.accept("line " + line.number() + ": the key '" + Excerpt.of(key.text()) + "' begins or ends with a"
+                    + " space. Such spaces are kept, here and below, because the file has the header of an export");
+            saidSpaces = true;
+        }
     }
 
     private void sayNull(Line line) {
@@ -138,6 +179,10 @@ final class CsvReader implements EntryReader {
     }
 
     private static Parsed malformed(Line first, Line last, String reason) {
-        return new Parsed.Malformed(first.number(), last.end(), last.number() + 1, reason);
+        return new Parsed.Malformed(first.number(), last.end(), last.number() + 1, reason, true);
+    }
+
+    private static Parsed withoutEnd(Line first, Line last, String reason) {
+        return new Parsed.Malformed(first.number(), last.end(), last.number() + 1, reason, false);
     }
 }

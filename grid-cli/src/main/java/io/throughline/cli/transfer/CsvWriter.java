@@ -3,9 +3,11 @@ package io.throughline.cli.transfer;
 /** What {@link CsvReader} reads: RFC 4180 with lines that end in {@code \n}. */
 final class CsvWriter implements EntryWriter {
 
+    static final String HEADER = "key,value\n";
+
     @Override
     public String header() {
-        return "key,value\n";
+        return HEADER;
     }
 
     @Override
@@ -17,6 +19,10 @@ final class CsvWriter implements EntryWriter {
     private static String field(String text) {
         boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
         boolean outerSpace = !Spaces.strip(text).equals(text);
-        return plain && !text.isEmpty() && !outerSpace ? text : "\"" + text.replace("\"", "\"\"") + "\"";
+        return plain && !text.isEmpty() && !outerSpace ? text : quoted(text);
+    }
+
+    static String quoted(String text) {
+        return "\"" + text.replace("\"", "\"\"") + "\"";
     }
 }

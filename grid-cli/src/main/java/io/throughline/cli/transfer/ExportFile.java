@@ -18,28 +18,30 @@ final class ExportFile implements AutoCloseable {
     private final @Nullable FileChannel channel;
     private final OutputStream out;
     private final ReadBefore before;
+    private final boolean gzip;
     private long bytes;
 
-    private ExportFile(@Nullable FileChannel channel, OutputStream out, InputStream written, long bytes) {
+    private ExportFile(@Nullable FileChannel channel, OutputStream out, InputStream written, long bytes, boolean gzip) {
+        this.gzip = gzip;
         this.channel = channel;
         this.out = out;
         this.before = new ReadBefore(written);
         this.bytes = bytes;
     }
 
-    static ExportFile stream(OutputStream out) {
-        return new ExportFile(null, out, InputStream.nullInputStream(), 0);
+    static ExportFile stream(OutputStream out, boolean gzip) {
+        return new ExportFile(null, out, InputStream.nullInputStream(), 0, gzip);
     }
 
     /** Goes on behind these bytes; what stands behind them is cut off. */
-    static ExportFile open(Path file, long bytes) throws IOException {
+    static ExportFile open(Path file, long bytes, boolean gzip) throws IOException {
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         channel.truncate(bytes);
         channel.position(bytes);
-        return new ExportFile(channel, Channels.newOutputStream(channel), Files.newInputStream(file), bytes);
+        return new ExportFile(channel, Channels.newOutputStream(channel), Files.newInputStream(file), bytes, gzip);
     }
 
-    void write(byte[] text) throws IOException {
+    private void write(byte[] text) throws IOException {
         if (channel == null) {
             out.write(text);
         } else {
@@ -52,7 +54,8 @@ final class ExportFile implements AutoCloseable {
     }
 
     void write(String text) throws IOException {
-        write(text.getBytes(StandardCharsets.UTF_8));
+        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+        write(gzip ? Compression.gzipMember(encoded) : encoded);
     }
 
     /** Length once everything that was written is on the disk. */

@@ -31,7 +31,14 @@ public final class ExportJob {
     private static final int ANSWER_SECONDS = 30;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /**
+     * A reader holds one row at a time, but in several forms: as it arrived, decoded, escaped, and in its block. This is the
+     * heap that it is allowed for each byte of the largest value.
+     */
+    private static final int HEAP_PER_VALUE_BYTE = 24;
+
     private final Path file;
+    private final boolean gzip;
     private final GridConfig config;
     private final GridMapConfig map;
     private final Options options;
@@ -58,6 +65,7 @@ public final class ExportJob {
             Consumer<String> say,
             ProgressLine progress) {
         this.file = file;
+        this.gzip = Compression.isGzipName(file.toString());
         this.config = config;
         this.map = map;
         this.options = options;
@@ -71,7 +79,7 @@ public final class ExportJob {
     /** Writes to {@code out} instead of the file, without a checkpoint. */
     public Report toStream(OutputStream out) {
         try {
-            return run(ExportFile.stream(out), start(), false);
+            return run(ExportFile.stream(out, gzip), start(), false);
         } catch (IOException e) {
             throw StandardOutput.failed(e);
         }
@@ -81,11 +89,11 @@ public final class ExportJob {
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) { // a pipe or a device has no place to go on from
                 try (OutputStream out = Files.newOutputStream(file)) {
-                    return run(ExportFile.stream(out), start(), false);
+                    return run(ExportFile.stream(out, gzip), start(), false);
                 }
             }
             ExportCheckpoint start = earlier().orElseGet(this::start);
-            return run(ExportFile.open(file, start.bytes()), start, true);
+            return run(ExportFile.open(file, start.bytes(), gzip), start, true);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, file + " can't be written: " + e, e);
         }
@@ -96,29 +104,45 @@ public final class ExportJob {
         String goOn = resumable ? " The same command goes on where it was." : "";
         OnSignal signal = new OnSignal(() -> say.accept("interrupted." + goOn));
         try (ExportFile output = opened) {
-            EntryWriter writer = options.format().writer(MapFormat.of(map.valueFormat()));
+            EntryWriter writer = options.format().writer(MapFormat.of(map.valueFormat()), say);
             if (start.bytes() == 0) {
                 output.write(writer.header());
             }
             ExportRun run =
                     new ExportRun(output, start, resumable ? Optional.of(checkpoint) : Optional.empty(), progress);
-            run.run(number -> new RangeReader(
-                    statements,
-                    connections,
-                    shard(start.ranges().get(number).range().shard()),
-                    writer,
-                    run.blocks(),
-                    number,
-                    start.ranges().get(number)));
+            run.run(
+                    readersAtOnce(),
+                    number -> new RangeReader(
+                            statements,
+                            connections,
+                            shard(start.ranges().get(number).range().shard()),
+                            writer,
+                            run.blocks(),
+                            number,
+                            start.ranges().get(number)));
             long bytes = output.flushed();
             if (resumable) {
                 checkpoint.delete();
             }
             return new Report(run.entries(), bytes, (System.nanoTime() - begun) / 1e9);
+        } catch (CommandFailed e) {
+            throw e;
+        } catch (RuntimeException | Error e) {
+            throw CommandFailed.defect(e, goOn);
         } finally {
             signal.forget();
             progress.end();
         }
+    }
+
+    private int readersAtOnce() {
+        long fit = Runtime.getRuntime().maxMemory() / HEAP_PER_VALUE_BYTE / Math.max(map.maxValueBytes(), 1 << 17);
+        return (int) Math.max(1, fit);
+    }
+
+    /** Earlier versions wrote plain text under any name, and gzip must not be appended to that. */
+    private String formatOfCheckpoint() {
+        return options.format().name() + (gzip ? " in gzip" : "");
     }
 
     private Optional<ExportCheckpoint> earlier() throws IOException {
@@ -137,7 +161,7 @@ public final class ExportJob {
         }
         ExportCheckpoint found = ExportCheckpoint.of(content.get());
         boolean same = found.map().equals(map.name())
-                && found.format().equals(options.format().name())
+                && found.format().equals(formatOfCheckpoint())
                 && found.ranges().stream()
                         .allMatch(range ->
                                 config.shardNames().contains(range.range().shard()))
@@ -173,7 +197,7 @@ public final class ExportJob {
         for (ShardConfig shard : config.shards()) {
             rangesOf(shard).forEach(range -> ranges.add(RangeProgress.none(range)));
         }
-        return new ExportCheckpoint(map.name(), options.format().name(), 0, "", 0, ranges);
+        return new ExportCheckpoint(map.name(), formatOfCheckpoint(), 0, "", 0, ranges);
     }
 
     private List<KeyRange> rangesOf(ShardConfig shard) {

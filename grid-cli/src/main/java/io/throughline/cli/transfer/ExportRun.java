@@ -9,19 +9,21 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Readers of all ranges on one side, the one writer of the file on the other. One use. */
+/**
+ * Readers of all ranges on one side, the one writer of the file on the other. Each reader hands its block straight to
+ * the writer, so the memory in use depends only on the number of readers that run at once. One use.
+ */
 final class ExportRun {
 
-    private static final int BLOCKS_WAITING = 16;
     private static final long CHECKPOINT_EVERY_NANOS = 1_000_000_000L;
     private static final long LOOK_EVERY_MILLIS = 200;
 
@@ -29,7 +31,7 @@ final class ExportRun {
     private final ExportCheckpoint start;
     private final Optional<Checkpoint> checkpoint;
     private final ProgressLine progress;
-    private final BlockingQueue<Block> blocks = new ArrayBlockingQueue<>(BLOCKS_WAITING);
+    private final BlockingQueue<Block> blocks = new SynchronousQueue<>(true);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final List<RangeProgress> ranges;
     private long entries;
@@ -54,8 +56,8 @@ final class ExportRun {
     }
 
     /** @throws CommandFailed if a shard can't be read; what was written can be gone on with */
-    void run(IntFunction<RangeReader> readers) throws IOException {
-        ExecutorService pool = Executors.newCachedThreadPool();
+    void run(int readersAtOnce, IntFunction<RangeReader> readers) throws IOException {
+        ExecutorService pool = Executors.newFixedThreadPool(readersAtOnce);
         try {
             for (int number = 0; number < ranges.size(); number++) {
                 if (!ranges.get(number).done()) {
@@ -97,13 +99,13 @@ final class ExportRun {
     }
 
     private CommandFailed ended(Throwable cause) {
-        return new CommandFailed(
-                ExitCode.FAILED,
-                "A shard can't be read: "
-                        + Sentence.of(
-                                cause instanceof SQLException ? String.valueOf(cause.getMessage()) : cause.toString())
-                        + (checkpoint.isPresent() ? " The same command goes on from here." : ""),
-                cause);
+        String wayOn = checkpoint.isPresent() ? " The same command goes on from here." : "";
+        return cause instanceof SQLException
+                ? new CommandFailed(
+                        ExitCode.FAILED,
+                        "A shard can't be read: " + Sentence.of(String.valueOf(cause.getMessage())) + wayOn,
+                        cause)
+                : CommandFailed.defect(cause, wayOn);
     }
 
     private void write(Block block) throws IOException {

@@ -2,15 +2,18 @@ package io.throughline.cli.transfer;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** How entries are written in a file. */
 public enum FileFormat {
     NDJSON,
-    CSV;
+    CSV,
+    /** CSV whose cells are marked as text. An import recognises the marks by the header, so it reads both alike. */
+    SPREADSHEET;
 
     /** Told by the file's name; empty if it doesn't tell. A standard stream has NDJSON. */
     public static Optional<FileFormat> ofName(String file) {
-        String name = file.toLowerCase(Locale.ROOT);
+        String name = Compression.withoutSuffix(file).toLowerCase(Locale.ROOT);
         if (name.endsWith(".csv") || name.endsWith(".tsv") || name.endsWith(".tab")) {
             return Optional.of(CSV);
         }
@@ -19,10 +22,12 @@ public enum FileFormat {
                 : Optional.empty();
     }
 
-    EntryWriter writer(MapFormat values) {
+    /** @param say takes warnings about what is written */
+    EntryWriter writer(MapFormat values, Consumer<String> say) {
         return switch (this) {
             case NDJSON -> new NdjsonWriter(values);
-            case CSV -> new CsvWriter();
+            case CSV -> new FormulaWarning(new CsvWriter(), say);
+            case SPREADSHEET -> new SpreadsheetWriter();
         };
     }
 }

@@ -25,6 +25,7 @@ final class ImportCheckpoint implements AutoCloseable {
     private final ImportFile file;
     private final boolean readOnce;
     private final ReadBefore before;
+    private boolean anyWritten;
 
     /** Reads the file beside the import, which needs its own stream. */
     ImportCheckpoint(ImportFile file, String map) throws IOException {
@@ -55,6 +56,7 @@ final class ImportCheckpoint implements AutoCloseable {
             throw refused("is of another import, or " + file.file() + " has changed before line " + position.line()
                     + ", up to which it was imported: going on from there would leave out what has changed.");
         }
+        anyWritten = json.path("anyWritten").asBoolean(true);
         say.accept("going on from line " + position.line() + " (" + checkpoint.file() + "; --restart begins anew)");
         if (!json.has("before") && position.offset() > HEAD_BYTES) {
             say.accept(
@@ -62,6 +64,15 @@ final class ImportCheckpoint implements AutoCloseable {
                             + " have corrected any of them, begin anew with --restart");
         }
         return Optional.of(position);
+    }
+
+    /** Whether this run or an earlier one of the same import has written an entry. */
+    synchronized boolean anyWritten() {
+        return anyWritten;
+    }
+
+    synchronized void noteWritten(long entries) {
+        anyWritten |= entries > 0;
     }
 
     private boolean isUnchanged(JsonNode json, Position position) throws IOException {
@@ -98,6 +109,7 @@ final class ImportCheckpoint implements AutoCloseable {
                     .put("map", map)
                     .put("columns", columns())
                     .put("before", before.digest(position.offset()))
+                    .put("anyWritten", anyWritten)
                     .put("offset", position.offset())
                     .put("line", position.line()));
         }

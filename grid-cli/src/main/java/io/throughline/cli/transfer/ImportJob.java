@@ -8,13 +8,18 @@ import io.throughline.cli.terminal.Sentence;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /** One run of {@code ./grid import}. */
 public final class ImportJob {
 
     private static final long CHECKPOINT_EVERY_NANOS = 1_000_000_000L;
+
+    /** An attempt that began just in time may take this long: it is the default invocation timeout of Hazelcast's client. */
+    private static final Duration LAST_ANSWER = Duration.ofMinutes(2);
 
     private final ImportFile file;
     private final String map;
@@ -34,8 +39,11 @@ public final class ImportJob {
      */
     public record Options(int inFlight, boolean skipBad, boolean restart, Duration retryFor) {}
 
-    /** @param written in this run */
-    public record Report(long written, long skipped, long fromLine, double seconds) {}
+    /**
+     * @param written in this run
+     * @param skippedAll whether the import skipped entries and wrote none, earlier runs included
+     */
+    public record Report(long written, long skipped, long fromLine, double seconds, boolean skippedAll) {}
 
     public ImportJob(
             ImportFile file, IMap<String, Object> map, Options options, Consumer<String> say, ProgressLine progress) {
@@ -56,30 +64,78 @@ public final class ImportJob {
         long begun = System.nanoTime();
         try (InputStream in = file.open();
                 ImportCheckpoint checkpoint = new ImportCheckpoint(file, map)) {
-            size = file.size();
+            size = file.verifiedSize();
             if (options.restart()) {
                 checkpoint.delete();
             }
             Position start = checkpoint.read(say).orElse(Position.START);
-            BadLines badLines = new BadLines(say);
             EntryReader entries = reader(in, start);
-            try (Importer importer = new Importer(
-                    sink, file.values(), options.inFlight(), options.skipBad(), options.retryFor(), badLines, start)) {
-                Optional<Stop> stop;
-                OnSignal signal = new OnSignal(() -> interrupted(importer, checkpoint));
-                try {
-                    stop = importer.run(entries, () -> moved(importer, checkpoint));
-                } finally {
-                    signal.forget();
-                    progress.end();
-                }
-                finish(stop, importer, checkpoint);
-                double seconds = (System.nanoTime() - begun) / 1e9;
-                return new Report(importer.written(), badLines.count(), start.line(), seconds);
+            try (Importer importer = importer(start)) {
+                importAll(entries, importer, checkpoint);
+                checkpoint.delete();
+                checkpoint.noteWritten(importer.written());
+                return new Report(
+                        importer.written(),
+                        importer.skipped(),
+                        start.line(),
+                        (System.nanoTime() - begun) / 1e9,
+                        importer.skipped() > 0 && !checkpoint.anyWritten());
             }
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, file.file() + " can't be read: " + e, e);
+            throw unreadable(e, " Nothing was written.");
         }
+    }
+
+    private Importer importer(Position start) {
+        Window window = new Window(
+                options.inFlight(),
+                Runtime.getRuntime().maxMemory(),
+                options.retryFor().plus(LAST_ANSWER));
+        return new Importer(
+                sink, file.values(), window, options.skipBad(), options.retryFor(), new BadLines(say), start);
+    }
+
+    private void importAll(EntryReader entries, Importer importer, ImportCheckpoint checkpoint) {
+        Optional<Stop> stop;
+        OnSignal signal = new OnSignal(() -> interrupted(importer, checkpoint));
+        try {
+            try {
+                stop = importer.run(entries, () -> moved(importer, checkpoint));
+            } finally {
+                signal.forget();
+                progress.end();
+            }
+        } catch (Compression.Unreadable e) {
+            throw unreadable(
+                    e,
+                    " " + outcome(importer, checkpoint) + " It was read up to line "
+                            + importer.position().line()
+                            + ", and damage may have changed entries before that: import an intact copy.");
+        } catch (IOException e) {
+            throw unreadable(e, " " + outcome(importer, checkpoint));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailed(ExitCode.INTERRUPTED, "interrupted: " + outcome(importer, checkpoint), e);
+        } catch (ExecutionException e) {
+            throw CommandFailed.defect(
+                    Objects.requireNonNullElse(e.getCause(), e), " " + outcome(importer, checkpoint));
+        } catch (RuntimeException | Error e) {
+            throw CommandFailed.defect(e, " " + outcome(importer, checkpoint));
+        }
+        if (stop.isPresent()) {
+            throw new CommandFailed(
+                    stop.get().exitCode(),
+                    Sentence.of(file.file() + ", " + stop.get().message()) + " " + outcome(importer, checkpoint)
+                            + stop.get().advice());
+        }
+    }
+
+    private CommandFailed unreadable(IOException cause, String outcome) {
+        return cause instanceof Compression.Unreadable
+                ? new CommandFailed(
+                        ExitCode.BAD_INPUT, Sentence.of(file.file() + ": " + cause.getMessage()) + outcome, cause)
+                : new CommandFailed(
+                        ExitCode.FAILED, Sentence.of(file.file() + " can't be read: " + cause) + outcome, cause);
     }
 
     private EntryReader reader(InputStream in, Position start) throws IOException {
@@ -94,7 +150,7 @@ public final class ImportJob {
         progress.update(importer.position().offset(), size, importer.written());
         if (canGoOn && System.nanoTime() - lastCheckpoint > CHECKPOINT_EVERY_NANOS) {
             try {
-                checkpoint.write(importer::position);
+                save(importer, checkpoint);
             } catch (CommandFailed e) {
                 canGoOn = false; // as for a file on a read-only disk, which can still be imported in one go
                 say.accept("if this import ends early it can't be gone on with: " + e.text());
@@ -105,28 +161,30 @@ public final class ImportJob {
 
     private void interrupted(Importer importer, ImportCheckpoint checkpoint) {
         progress.end();
-        String wayOn = wayOn(importer, checkpoint);
-        say.accept("interrupted: " + importer.written() + " entries were written." + wayOn);
+        say.accept("interrupted: " + outcome(importer, checkpoint));
     }
 
-    private void finish(Optional<Stop> stop, Importer importer, ImportCheckpoint checkpoint) {
-        if (stop.isEmpty()) {
-            checkpoint.delete();
-            return;
-        }
-        String skip = stop.get().exitCode() == ExitCode.BAD_INPUT ? " --skip-bad leaves out what is malformed." : "";
-        throw new CommandFailed(
-                stop.get().exitCode(),
-                Sentence.of(file.file() + ", " + stop.get().message()) + " " + importer.written()
-                        + " entries were written." + wayOn(importer, checkpoint) + skip);
+    private static Position save(Importer importer, ImportCheckpoint checkpoint) throws IOException {
+        checkpoint.noteWritten(importer.written());
+        return checkpoint.write(importer::position);
+    }
+
+    /** Saves the checkpoint, and says what was done and how to go on. */
+    private String outcome(Importer importer, ImportCheckpoint checkpoint) {
+        String wayOn = wayOn(importer, checkpoint);
+        String skipped = importer.skipped() == 0 ? "" : ", and " + importer.skipped() + " skipped";
+        return importer.written() + " entries were written" + skipped + "." + wayOn;
     }
 
     private String wayOn(Importer importer, ImportCheckpoint checkpoint) {
-        if (file.isReadOnce() || importer.position().equals(Position.START)) {
+        if (importer.position().equals(Position.START)) {
             return "";
         }
+        if (file.isReadOnce()) {
+            return " An import from a pipe cannot be resumed; send the input again.";
+        }
         try {
-            long line = checkpoint.write(importer::position).line();
+            long line = save(importer, checkpoint).line();
             return " The same command goes on from line " + line + ".";
         } catch (IOException | CommandFailed e) {
             return " Where to go on can't be noted, so the same command may write some of them again: "

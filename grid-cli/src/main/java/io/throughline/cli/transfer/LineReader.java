@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -16,13 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LineReader {
 
-    /** Above the largest value that a map can be told to take, escaped. */
-    static final int LONGEST_LINE_BYTES = 64 << 20;
-
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int BYTE_ORDER_MARK = 0xFEFF;
+    private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
     private final InputStream in;
+    private final LineLimit limit;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int next;
     private int filled;
@@ -34,22 +34,28 @@ final class LineReader {
      * @param position of the stream's first byte in the file
      * @param line of that byte, from 1
      */
-    LineReader(InputStream in, long position, long line) {
+    LineReader(InputStream in, long position, long line, LineLimit limit) {
         this.in = in;
+        this.limit = limit;
         this.position = position;
         this.line = line;
     }
 
     /**
-     * @param text without the line's end; empty if there is a flaw
+     * @param text without the line's end; empty if the line is too long
      * @param flaw why the text can't be told; else empty
      * @param terminator {@code "\n"}, {@code "\r\n"}, {@code "\r"}, or empty at the end of the file
+     * @param hidesOpenQuote whether the line is too long to be kept, and has an odd number of quotes
      */
-    record Line(long number, String text, String flaw, String terminator, long end) {
+    record Line(long number, String text, String flaw, String terminator, long end, boolean hidesOpenQuote) {
 
         boolean isBlank() {
             return flaw.isEmpty() && Spaces.strip(text).isEmpty();
         }
+    }
+
+    int longestBytes() {
+        return limit.longestBytes();
     }
 
     /** Null at the end. */
@@ -71,23 +77,31 @@ final class LineReader {
 
     private @Nullable Line cut() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        boolean any = false;
-        boolean tooLong = false;
+        long length = 0;
+        boolean oddQuotes = false;
         String terminator = "";
         while (terminator.isEmpty() && fill()) {
-            any = true;
             int from = next;
             while (next < filled && buffer[next] != '\n' && buffer[next] != '\r') {
+                oddQuotes ^= buffer[next] == '"';
                 next++;
             }
-            tooLong |= bytes.size() > LONGEST_LINE_BYTES;
-            if (!tooLong) {
+            length += next - from;
+            if (length <= limit.heldBytes()) {
                 bytes.write(buffer, from, next - from);
             }
             position += next - from;
             terminator = next < filled ? terminator() : "";
         }
-        return any ? line(bytes.toByteArray(), tooLong, terminator) : null;
+        if (length > limit.longestBytes()) {
+            String flaw = "longer than the limit of " + limit.longestBytes() + " bytes (it has " + length
+                    + "). Shorten it, or raise the map's max-value-bytes";
+            return new Line(line++, "", flaw, terminator, position, oddQuotes);
+        }
+        if (length > limit.heldBytes()) {
+            throw new OutOfMemoryError("line " + line + " has " + length + " bytes");
+        }
+        return length == 0 && terminator.isEmpty() ? null : line(bytes.toByteArray(), terminator);
     }
 
     private boolean fill() throws IOException {
@@ -112,20 +126,24 @@ final class LineReader {
         return "\r\n";
     }
 
-    private Line line(byte[] bytes, boolean tooLong, String terminator) {
+    private Line line(byte[] bytes, String terminator) {
         long number = line++;
-        if (tooLong) {
-            return new Line(number, "", "longer than " + LONGEST_LINE_BYTES + " bytes", terminator, position);
-        }
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        String flaw = text.indexOf(REPLACEMENT_CHARACTER) < 0 ? "" : encodingFlaw(bytes);
+        boolean marked = number == 1 && !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK;
+        return new Line(number, marked ? text.substring(1) : text, flaw, terminator, position, false);
+    }
+
+    /** Empty if the bytes are UTF-8, in which case the replacement character is the file's own. */
+    private static String encodingFlaw(byte[] bytes) {
         ByteBuffer encoded = ByteBuffer.wrap(bytes);
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(encoded, text, true);
-        if (result.isError()) {
-            return new Line(number, "", notText(encoded.get()), terminator, position);
+        CharBuffer discarded = CharBuffer.allocate(1 << 10);
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        CoderResult result = CoderResult.OVERFLOW;
+        while (result.isOverflow()) {
+            result = decoder.decode(encoded, discarded.clear(), true);
         }
-        text.flip();
-        boolean marked = number == 1 && text.hasRemaining() && text.charAt(0) == BYTE_ORDER_MARK;
-        return new Line(number, (marked ? text.position(1) : text).toString(), "", terminator, position);
+        return result.isError() ? notText(encoded.get()) : "";
     }
 
     private static String notText(byte first) {

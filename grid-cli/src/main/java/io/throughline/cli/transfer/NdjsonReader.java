@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.throughline.cli.transfer.LineReader.Line;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +19,26 @@ final class NdjsonReader implements EntryReader {
 
     private static final int LONGEST_KEY = 4096;
 
+    /** The limit of the members, which refuse a deeper document with VALUE_JSON_INVALID. */
+    private static final int DEEPEST_VALUE = 500;
+
     private static final String ONE_TO_A_LINE =
             "Each entry is one line: jq -c . makes such lines of objects over several, jq -c '.[]' of an array";
 
+    /**
+     * Accepts every document that the members store. Jackson's table of field names is off, as it rejects a document with
+     * many names of one hash, and keeps names from line to line.
+     */
     private final JsonFactory json = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(LineReader.LONGEST_LINE_BYTES)
-                    .maxNumberLength(LineReader.LONGEST_LINE_BYTES)
-                    .maxNestingDepth(100_000)
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNestingDepth(DEEPEST_VALUE + 1)
                     .build())
             .build();
+
     private final LineReader lines;
     private final MapFormat format;
 
@@ -52,6 +63,8 @@ final class NdjsonReader implements EntryReader {
         String text = Spaces.strip(line.text());
         try (JsonParser parser = json.createParser(text)) {
             return entry(line, text, parser);
+        } catch (StreamConstraintsException tooDeep) {
+            return malformed(line, "the value is nested deeper than " + DEEPEST_VALUE + ", which the grid refuses");
         } catch (JsonProcessingException e) {
             return malformed(line, "not JSON" + flaw(e, line.text().indexOf(text)));
         } catch (IOException | IllegalArgumentException e) {
@@ -61,10 +74,11 @@ final class NdjsonReader implements EntryReader {
 
     /** Without what Jackson says to programmers: where in its source, and which of its features would let it pass. */
     private static String flaw(JsonProcessingException e, int indent) {
-        String flaw = e.getOriginalMessage().replaceFirst("(?s)[:;]? *(\\((for|start|not rec)|enable `|maybe a).*", "");
+        String flaw = e.getOriginalMessage()
+                .replaceFirst("(?s)[:;]? *(\\((for|start|not rec|consider)|enable `|maybe a).*", "");
         return flaw.startsWith("Unexpected end-of-input")
                 ? ": the line ends before the object does. " + ONE_TO_A_LINE
-                : " at column " + (indent + e.getLocation().getColumnNr()) + ": " + flaw;
+                : " at column " + (indent + e.getLocation().getColumnNr()) + ": " + Excerpt.of(flaw);
     }
 
     private Parsed entry(Line line, String text, JsonParser parser) throws IOException {
@@ -80,9 +94,9 @@ final class NdjsonReader implements EntryReader {
                 require(key == null, "'key' comes a second time");
                 key = key(parser);
             } else {
-                require(
-                        field.equals("value") || field.equals("text"),
-                        "'" + field + "' is unknown; a line has 'key' and 'value'");
+                if (!field.equals("value") && !field.equals("text")) {
+                    return malformed(line, "'" + Excerpt.of(field) + "' is unknown; a line has 'key' and 'value'");
+                }
                 require(value == null, "'" + field + "' comes beside another value");
                 value = value(field, text, parser);
             }
@@ -98,7 +112,7 @@ final class NdjsonReader implements EntryReader {
         require(
                 parser.currentToken() == JsonToken.VALUE_STRING && parser.getTextLength() <= LONGEST_KEY,
                 "'key' must be a string of 1 to 512 bytes");
-        return parser.getText();
+        return string(parser);
     }
 
     private String value(String field, String text, JsonParser parser) throws IOException {
@@ -106,7 +120,16 @@ final class NdjsonReader implements EntryReader {
             return raw(text, parser);
         }
         require(parser.currentToken() == JsonToken.VALUE_STRING, "'" + field + "' must be a string");
-        return parser.getText();
+        return string(parser);
+    }
+
+    /** Hazelcast's client would send half of a surrogate pair as a question mark, so no member could refuse it. */
+    private static String string(JsonParser parser) throws IOException {
+        String text = parser.getText();
+        require(
+                text.codePoints().noneMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE),
+                "a string has half of a surrogate pair (an escape from D800 to DFFF), which is not text");
+        return text;
     }
 
     private static void require(boolean met, String otherwise) {
@@ -124,6 +147,6 @@ final class NdjsonReader implements EntryReader {
     }
 
     private static Parsed malformed(Line line, String reason) {
-        return new Parsed.Malformed(line.number(), line.end(), line.number() + 1, reason);
+        return new Parsed.Malformed(line.number(), line.end(), line.number() + 1, reason, true);
     }
 }

@@ -22,8 +22,11 @@ final class NdjsonWriter implements EntryWriter {
         if (format != MapFormat.JSON) {
             return "{\"key\":" + quoted(key) + ",\"value\":" + quoted(value) + "}\n";
         }
-        boolean broken = value.indexOf('\n') >= 0 || value.indexOf('\r') >= 0;
-        return "{\"key\":" + quoted(key) + (broken ? ",\"text\":" + quoted(value) : ",\"value\":" + value) + "}\n";
+        // A line can't hold line breaks, and the reader takes spaces around a document for the line's own.
+        boolean asString = value.indexOf('\n') >= 0
+                || value.indexOf('\r') >= 0
+                || value.strip().length() < value.length();
+        return "{\"key\":" + quoted(key) + (asString ? ",\"text\":" + quoted(value) : ",\"value\":" + value) + "}\n";
     }
 
     private String quoted(String text) {

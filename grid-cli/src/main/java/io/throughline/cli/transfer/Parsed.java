@@ -15,5 +15,6 @@ public sealed interface Parsed {
     /** @param value as the file has it: text, JSON, or bytes in Base64 */
     record Entry(long line, long end, long nextLine, String key, String value) implements Parsed {}
 
-    record Malformed(long line, long end, long nextLine, String reason) implements Parsed {}
+    /** @param skippable whether it is certainly one row; if not, nobody can tell where the next row begins */
+    record Malformed(long line, long end, long nextLine, String reason, boolean skippable) implements Parsed {}
 }

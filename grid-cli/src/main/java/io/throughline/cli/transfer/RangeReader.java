@@ -30,7 +30,7 @@ final class RangeReader {
     private final StringBuilder text = new StringBuilder();
     private int entries;
     private @Nullable String last;
-    private long patientUntil = System.nanoTime() + PATIENCE.toNanos();
+    private long patientUntil;
 
     RangeReader(
             ExportStatements statements,
@@ -52,6 +52,7 @@ final class RangeReader {
 
     /** @throws SQLException if the shard could not be read for half a minute */
     void run() throws SQLException, InterruptedException {
+        patientUntil = System.nanoTime() + PATIENCE.toNanos();
         boolean ended = false;
         while (!ended) {
             try (Connection connection = connections.primary(shard, ANSWER_SECONDS)) {
@@ -71,10 +72,10 @@ final class RangeReader {
         text.append(writer.entry(key, value));
         entries++;
         last = key;
-        patientUntil = System.nanoTime() + PATIENCE.toNanos();
         if (text.length() >= BLOCK_CHARS) {
             flush(false);
         }
+        patientUntil = System.nanoTime() + PATIENCE.toNanos();
     }
 
     private void flush(boolean ended) throws InterruptedException {

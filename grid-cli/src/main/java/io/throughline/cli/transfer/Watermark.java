@@ -39,6 +39,7 @@ final class Watermark {
     Step begin(Position end) {
         Step step = new Step(end);
         synchronized (open) {
+            mergeDoneSteps();
             open.addLast(step);
         }
         return step;
@@ -47,6 +48,17 @@ final class Watermark {
     Position position() {
         synchronized (open) {
             return position;
+        }
+    }
+
+    /** Keeps the queue short while one slow entry holds the watermark back and millions of later ones finish. */
+    private void mergeDoneSteps() {
+        if (!open.isEmpty() && open.getLast().done) {
+            Step last = open.removeLast();
+            while (!open.isEmpty() && open.getLast().done) {
+                open.removeLast();
+            }
+            open.addLast(last);
         }
     }
 

@@ -97,7 +97,7 @@ class AnyFileTest {
     }
 
     private LineReader lines(byte[] file) throws IOException {
-        return new LineReader(Utf8Stream.of(trickle(file), Optional.empty()), 0, 1);
+        return new LineReader(Utf8Stream.of(trickle(file), Optional.empty()), 0, 1, Limits.DEFAULT);
     }
 
     private static List<String> entries(EntryReader reader) throws IOException {
@@ -127,11 +127,12 @@ class AnyFileTest {
     private static EntryReader reader(byte[] file, String header, Position from) throws IOException {
         InputStream in = new ByteArrayInputStream(file);
         in.skipNBytes(from.offset());
-        LineReader lines = new LineReader(in, from.offset(), from.line());
+        LineReader lines = new LineReader(in, from.offset(), from.line(), Limits.DEFAULT);
         if (header.isEmpty()) {
             return new NdjsonReader(lines, MapFormat.TEXT);
         }
-        CsvHeader columns = CsvHeader.read(new LineReader(new ByteArrayInputStream(file), 0, 1), KEY_AND_VALUE);
+        CsvHeader columns =
+                CsvHeader.read(new LineReader(new ByteArrayInputStream(file), 0, 1, Limits.DEFAULT), KEY_AND_VALUE);
         if (from.offset() == 0) {
             lines.read();
         }

@@ -18,9 +18,10 @@ class CsvTest {
     private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false);
 
     private final List<String> said = new ArrayList<>();
+    private LineLimit limit = Limits.DEFAULT;
 
     private CsvReader open(byte[] file, CsvOptions options) throws IOException {
-        LineReader lines = new LineReader(Utf8Stream.of(new ByteArrayInputStream(file), Optional.empty()), 0, 1);
+        LineReader lines = new LineReader(Utf8Stream.of(new ByteArrayInputStream(file), Optional.empty()), 0, 1, limit);
         return new CsvReader(lines, CsvHeader.read(lines, options), options.skipNull(), said::add);
     }
 
@@ -124,7 +125,7 @@ class CsvTest {
 
     @Test
     void a_header_that_comes_again_is_no_entry() throws IOException {
-        assertThat(entries("key,value\na,1\nkey,value\nb,2\n"))
+        assertThat(entries("key;value\na;1\nkey;value\nb;2\n"))
                 .satisfiesExactly(
                         before -> assertThat(before).isEqualTo("a=1"),
                         header -> assertThat(header).startsWith("3: the header comes again"),
@@ -170,7 +171,7 @@ class CsvTest {
 
     @Test
     void spaces_belong_to_a_quoted_key_only() throws IOException {
-        assertThat(entries("key,value\na ,1\n\" a\",2\nb\u00A0,3\nc, 4 \n"))
+        assertThat(entries("Key,Value\na ,1\n\" a\",2\nb\u00A0,3\nc, 4 \n"))
                 .satisfiesExactly(
                         spaced -> assertThat(spaced).startsWith("2: the key 'a ' begins or ends with a space"),
                         quoted -> assertThat(quoted).isEqualTo(" a=2"),
@@ -282,6 +283,57 @@ class CsvTest {
     }
 
     @Test
+    void lines_that_a_stray_quote_may_have_swallowed_can_not_be_skipped() throws IOException {
+        limit = Limits.FORTY_BYTES;
+        for (String rows : List.of(
+                "b,\"5 inch\nc,3\n",
+                "b,\"5 inch\nc,3\nd,\"4\"\n",
+                "b\"x,\"first line\nk,not an entry\nlast line\"\n",
+                "b,\"5 inch\n" + "c,3\n".repeat(20),
+                "b,\"" + "x".repeat(50) + "\nk,not an entry\nlast line\"\n")) {
+            assertThat(read("key,value\n" + rows).get(0))
+                    .as(rows)
+                    .isInstanceOfSatisfying(Parsed.Malformed.class, row -> {
+                        assertThat(row.line()).isEqualTo(2);
+                        assertThat(row.skippable()).isFalse();
+                    });
+        }
+    }
+
+    @Test
+    void a_bad_row_whose_end_is_certain_is_skipped_as_a_whole() throws IOException {
+        limit = Limits.FORTY_BYTES;
+        String file = "key,value\na,\"Müller\nk,not an entry\n\"\nb,\"" + "x".repeat(50) + "\"\nc,3\nd,\"5 inch\n\n";
+
+        List<Parsed> all = read(file.getBytes(Charset.forName("windows-1252")), KEY_AND_VALUE);
+
+        assertThat(all).noneMatch(row -> row instanceof Parsed.Malformed bad && !bad.skippable());
+        assertThat(entries(all))
+                .satisfiesExactly(
+                        encoding -> assertThat(encoding).startsWith("2: not UTF-8"),
+                        length -> assertThat(length).startsWith("5: longer than the limit of 40 bytes"),
+                        good -> assertThat(good).isEqualTo("c=3"),
+                        last -> assertThat(last).startsWith("7: has a quote that is never closed"));
+    }
+
+    @Test
+    void the_number_of_fields_and_the_size_of_the_header_have_limits() throws IOException {
+        assertThat(entries("key,value\n" + ",".repeat(100_000) + "\n"))
+                .containsExactly("2: has more than 65536 fields");
+        assertThatThrownBy(() -> read("\"title\n" + "a,1\n".repeat(200) + "\"\nkey,value\n"))
+                .hasMessage("line 1: has a quote that is never closed");
+    }
+
+    @Test
+    void what_only_an_old_export_explains_is_read_with_a_warning() throws IOException {
+        assertThat(entries("key,value\n a,1\nb ,2\nkey,value\n")).containsExactly(" a=1", "b =2", "key=value");
+        assertThat(said)
+                .satisfiesExactly(
+                        spaces -> assertThat(spaces).startsWith("line 2: the key ' a' begins or ends with a space"),
+                        header -> assertThat(header).startsWith("line 4: read as the key 'key'"));
+    }
+
+    @Test
     void text_of_an_old_code_page_is_refused_with_the_way_out_and_read_where_it_is_named() throws IOException {
         byte[] file = "key,value\na,1\nb,Müller\nc,3\n".getBytes(Charset.forName("windows-1252"));
 
@@ -295,7 +347,10 @@ class CsvTest {
                         after -> assertThat(after).isEqualTo("c=3"));
 
         LineReader lines = new LineReader(
-                Utf8Stream.of(new ByteArrayInputStream(file), Optional.of(Charset.forName("windows-1252"))), 0, 1);
+                Utf8Stream.of(new ByteArrayInputStream(file), Optional.of(Charset.forName("windows-1252"))),
+                0,
+                1,
+                Limits.DEFAULT);
         lines.read();
         lines.read();
         assertThat(lines.read()).extracting(LineReader.Line::text).isEqualTo("b,Müller");
@@ -304,7 +359,8 @@ class CsvTest {
     @Test
     void what_is_no_text_in_the_encoding_that_was_named_has_its_line_too() throws IOException {
         byte[] cut = {(byte) 0xFF, (byte) 0xFE, 'a', 0, '\n', 0, 0, (byte) 0xDC, '\n', 0, 'b', 0, '\n', 0, 'c'};
-        LineReader lines = new LineReader(Utf8Stream.of(new ByteArrayInputStream(cut), Optional.empty()), 0, 1);
+        LineReader lines =
+                new LineReader(Utf8Stream.of(new ByteArrayInputStream(cut), Optional.empty()), 0, 1, Limits.DEFAULT);
 
         assertThat(lines.read()).extracting(LineReader.Line::text).isEqualTo("a");
         assertThat(lines.read()).extracting(LineReader.Line::flaw).asString().contains("not text in the encoding");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.cli.CommandFailed;
+import io.throughline.cli.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,11 +26,11 @@ class ExportRunTest {
     void its_checkpoint_knows_what_was_written_whichever_run_wrote_it() throws IOException {
         Path file = Files.writeString(folder.resolve("kv.ndjson"), "first\nwritten after the checkpoint");
         Checkpoint checkpoint = Checkpoint.of(file);
-        try (ExportFile output = ExportFile.open(file, 6)) {
+        try (ExportFile output = ExportFile.open(file, 6, false)) {
             output.write("second\n");
             ProgressLine progress = new ProgressLine(new PrintStream(new ByteArrayOutputStream()), false);
             ExportCheckpoint start = new ExportCheckpoint("kv", "NDJSON", 6, "", 1, List.of());
-            new ExportRun(output, start, Optional.of(checkpoint), progress).run(range -> {
+            new ExportRun(output, start, Optional.of(checkpoint), progress).run(1, range -> {
                 throw new AssertionError("there is no range to read");
             });
         }
@@ -49,12 +50,14 @@ class ExportRunTest {
         KeyRange range = new KeyRange("shard-1", null, null);
         ExportCheckpoint start = new ExportCheckpoint("kv", "NDJSON", 0, "", 0, List.of(RangeProgress.none(range)));
         ProgressLine progress = new ProgressLine(new PrintStream(new ByteArrayOutputStream()), false);
-        try (ExportFile output = ExportFile.stream(new ByteArrayOutputStream())) {
+        try (ExportFile output = ExportFile.stream(new ByteArrayOutputStream(), false)) {
             ExportRun run = new ExportRun(output, start, Optional.empty(), progress);
 
-            assertThatThrownBy(() -> run.run(number -> withoutConnections(run, range)))
-                    .isInstanceOf(CommandFailed.class)
-                    .hasMessageContaining("can't be read: java.lang.NullPointerException");
+            assertThatThrownBy(() -> run.run(1, number -> withoutConnections(run, range)))
+                    .isInstanceOfSatisfying(
+                            CommandFailed.class,
+                            failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.DEFECT))
+                    .hasMessageContaining("java.lang.NullPointerException");
         }
     }
 

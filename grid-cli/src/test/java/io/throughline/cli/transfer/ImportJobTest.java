@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,8 @@ class ImportJobTest {
     private final Map<String, Object> stored = new ConcurrentHashMap<>();
     private final List<String> said = new ArrayList<>();
     private long nanosEach;
+    private boolean skipBad;
+    private Consumer<String> beforeWrite = key -> {};
 
     @TempDir
     private Path folder = Path.of("");
@@ -55,14 +59,15 @@ class ImportJobTest {
         CsvOptions csv = new CsvOptions("key", "value", null, null, false);
         Sink sink = (key, value) -> {
             LockSupport.parkNanos(nanosEach);
+            beforeWrite.accept(key);
             stored.put(key, value);
             return CompletableFuture.completedFuture(value);
         };
         ImportJob job = new ImportJob(
-                new ImportFile(file, format, null, MapFormat.TEXT, csv),
+                new ImportFile(file, format, null, MapFormat.TEXT, csv, Limits.DEFAULT),
                 "kv",
                 sink,
-                new ImportJob.Options(8, false, restart, Duration.ofSeconds(1)),
+                new ImportJob.Options(8, skipBad, restart, Duration.ofSeconds(1)),
                 said::add,
                 new ProgressLine(new PrintStream(new ByteArrayOutputStream()), false));
         return job.run();
@@ -130,12 +135,96 @@ class ImportJobTest {
         assertThat(run("w.csv", "key,value\na,b\n", false).written()).isEqualTo(1);
     }
 
+    @Test
+    void skip_bad_does_not_skip_the_rows_after_a_stray_quote() throws IOException {
+        skipBad = true;
+        String file = "key,value\na,1\nno value\nb,\"5 inch\nc,3\nd,4\n";
+
+        refuses("w.csv", file, "line 4: has a quote that is never closed", "and 1 skipped", "goes on from line 4");
+
+        assertThat(run("w.csv", file.replace("\"", ""), false).written()).isEqualTo(3);
+    }
+
+    @Test
+    void an_import_has_skipped_all_only_if_none_of_its_runs_wrote_an_entry() throws IOException {
+        refuses("w.csv", "key,value\na,1\nbad\n", "line 3");
+        skipBad = true;
+        assertThat(run("w.csv", "key,value\na,1\nbad\n", false).skippedAll()).isFalse();
+        assertThat(run("w.csv", "key,value\n", false).skippedAll()).isFalse();
+
+        refuses("w.csv", "key,value\nbad\n\"open\nbad\n", "goes on from line 3");
+        assertThat(run("w.csv", "key,value\nbad\nbad\n", false).skippedAll()).isTrue();
+    }
+
+    @Test
+    void gzip_is_recognised_under_any_name_and_can_be_resumed() throws IOException {
+        Path file = Files.write(folder.resolve("w.csv"), Compression.gzipMember(CSV.getBytes(StandardCharsets.UTF_8)));
+        assertThatThrownBy(() -> run(file, false)).hasMessageContaining("goes on from line 4");
+
+        Files.write(file, Compression.gzipMember(CORRECTED.getBytes(StandardCharsets.UTF_8)));
+        assertThat(run(file, false).written()).isEqualTo(2);
+    }
+
+    @Test
+    void nothing_of_a_damaged_gzip_file_is_imported() throws IOException {
+        skipBad = true;
+        byte[] intact = Compression.gzipMember(CORRECTED.getBytes(StandardCharsets.UTF_8));
+        byte[] wrongChecksum = intact.clone();
+        wrongChecksum[intact.length - 5] ^= 1;
+        byte[] cutInSecondHeader = Arrays.copyOf(intact, intact.length + 3);
+        System.arraycopy(intact, 0, cutInSecondHeader, intact.length, 3);
+
+        for (byte[] damaged : List.of(wrongChecksum, cutInSecondHeader, Arrays.copyOf(intact, intact.length - 10))) {
+            Path file = Files.write(folder.resolve("w.csv.gz"), damaged);
+            assertThatThrownBy(() -> run(file, false)).isInstanceOfSatisfying(CommandFailed.class, failure -> {
+                assertThat(failure.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+                assertThat(failure.text()).contains("damaged or cut short", "Nothing was written");
+            });
+        }
+        assertThat(stored).isEmpty();
+    }
+
+    @Test
+    void other_compressed_files_are_named_and_not_read_as_text() {
+        refuses("w.csv", "BZh91AY&SY…", "bzip2", "bzcat FILE |");
+        refuses("w.csv", "PK\u0003\u0004…", "ZIP archive or a workbook");
+    }
+
+    @Test
+    @Timeout(60)
+    void a_full_heap_in_any_thread_ends_the_import_as_a_defect_that_can_be_resumed() throws IOException {
+        for (int failingAttempt : List.of(1, 2)) { // the second attempt runs in another thread
+            AtomicInteger attempts = new AtomicInteger();
+            beforeWrite = key -> {
+                if (key.equals("b")) {
+                    if (attempts.incrementAndGet() == failingAttempt) {
+                        throw new OutOfMemoryError("Java heap space");
+                    }
+                    throw new IllegalStateException("[REFUSED OVERLOADED] …");
+                }
+            };
+
+            assertThatThrownBy(() -> run("w.csv", "key,value\na,1\nb,2\n", true))
+                    .isInstanceOfSatisfying(CommandFailed.class, failure -> {
+                        assertThat(failure.exitCode()).isEqualTo(ExitCode.DEFECT);
+                        assertThat(failure.text()).contains("ran out of memory", "-Xmx", "goes on from line 3");
+                    });
+        }
+        beforeWrite = key -> {};
+        assertThat(run(folder.resolve("w.csv"), false).written()).isEqualTo(1);
+    }
+
     /** As the import and its interruption do. */
     @Test
     void a_checkpoint_that_two_threads_write_is_of_one_place() throws IOException {
         Path file = Files.writeString(folder.resolve("w.csv"), "key,value\na,1\nb,2\n");
         ImportFile input = new ImportFile(
-                file, FileFormat.CSV, null, MapFormat.TEXT, new CsvOptions("key", "value", null, null, false));
+                file,
+                FileFormat.CSV,
+                null,
+                MapFormat.TEXT,
+                new CsvOptions("key", "value", null, null, false),
+                Limits.DEFAULT);
         Position behindA = new Position(14, 3);
         Position behindB = new Position(18, 4);
         List<CompletableFuture<Position>> other = new ArrayList<>();

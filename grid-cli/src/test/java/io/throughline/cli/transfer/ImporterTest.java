@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.core.HazelcastException;
 import io.throughline.cli.ExitCode;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -31,6 +31,7 @@ class ImporterTest {
     private final Map<String, Object> stored = new ConcurrentHashMap<>();
     private final List<String> complaints = new ArrayList<>();
     private final Random random = new Random(3);
+    private Window window = new Window(16, 512 << 20, Duration.ofMinutes(1));
 
     @AfterEach
     void stop() {
@@ -50,12 +51,14 @@ class ImporterTest {
     }
 
     private Importer importer(Sink sink, boolean skipBad, Duration retryFor) {
-        return new Importer(sink, MapFormat.TEXT, 16, skipBad, retryFor, new BadLines(complaints::add), Position.START);
+        return new Importer(
+                sink, MapFormat.TEXT, window, skipBad, retryFor, new BadLines(complaints::add), Position.START);
     }
 
     private static EntryReader lines(String text) {
         return new NdjsonReader(
-                new LineReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), 0, 1), MapFormat.TEXT);
+                new LineReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), 0, 1, Limits.DEFAULT),
+                MapFormat.TEXT);
     }
 
     private static String entries(int count, int keys) {
@@ -65,7 +68,7 @@ class ImporterTest {
     }
 
     @Test
-    void the_last_entry_of_a_key_wins_however_late_answers_come() throws IOException {
+    void the_last_entry_of_a_key_wins_however_late_answers_come() throws Exception {
         String file = entries(2_000, 7);
         try (Importer importer = importer(this::storeLater, false, Duration.ofSeconds(5))) {
             assertThat(importer.run(lines(file), () -> {})).isEmpty();
@@ -80,7 +83,7 @@ class ImporterTest {
     }
 
     @Test
-    void never_more_entries_than_allowed_are_under_way() throws IOException {
+    void never_more_entries_than_allowed_are_under_way() throws Exception {
         AtomicInteger underWay = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         Sink counting = (key, value) -> {
@@ -94,7 +97,7 @@ class ImporterTest {
     }
 
     @Test
-    void what_the_grid_can_not_take_now_is_tried_again() throws IOException {
+    void what_the_grid_can_not_take_now_is_tried_again() throws Exception {
         Map<String, Integer> calls = new ConcurrentHashMap<>();
         Sink grumpy = (key, value) -> switch (calls.merge(key, 1, Integer::sum)) {
             case 1 -> CompletableFuture.failedFuture(new HazelcastException("[REFUSED OVERLOADED] …"));
@@ -109,7 +112,31 @@ class ImporterTest {
     }
 
     @Test
-    void what_stays_impossible_ends_the_import_with_its_line_and_outcome() throws IOException {
+    void an_overloaded_grid_gets_fewer_entries_at_once() throws Exception {
+        Set<String> refused = ConcurrentHashMap.newKeySet();
+        Sink overloaded = (key, value) -> refused.add(key)
+                ? CompletableFuture.failedFuture(new HazelcastException("[REFUSED OVERLOADED] …"))
+                : key.equals("0") ? storeLater(key, value) : new CompletableFuture<>();
+        window = new Window(16, 512 << 20, Duration.ofSeconds(1));
+        try (Importer importer = importer(overloaded, false, Duration.ofSeconds(30))) {
+            importer.run(lines(entries(100, 100)), () -> {});
+        }
+        assertThat(refused).hasSizeLessThanOrEqualTo(8);
+    }
+
+    @Test
+    void a_grid_that_never_answers_ends_the_import_as_unknown() throws Exception {
+        window = new Window(16, 512 << 20, Duration.ofMillis(100));
+        try (Importer importer = importer((key, value) -> new CompletableFuture<>(), false, Duration.ZERO)) {
+            assertThat(importer.run(lines(entries(100, 100)), () -> {})).hasValueSatisfying(stop -> {
+                assertThat(stop.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+                assertThat(stop.message()).startsWith("line 1: the grid has not answered");
+            });
+        }
+    }
+
+    @Test
+    void what_stays_impossible_ends_the_import_with_its_line_and_outcome() throws Exception {
         Sink down = (key, value) -> key.equals("3")
                 ? CompletableFuture.failedFuture(new HazelcastException("[UNKNOWN WRITE_TIMEOUT] put of key '3'"))
                 : storeLater(key, value);
@@ -124,7 +151,7 @@ class ImporterTest {
     }
 
     @Test
-    void a_refused_entry_is_left_out_or_ends_the_import_before_it() throws IOException {
+    void a_refused_entry_is_left_out_or_ends_the_import_before_it() throws Exception {
         Sink picky = (key, value) -> key.equals("3")
                 ? CompletableFuture.failedFuture(new HazelcastException("[REFUSED VALUE_TOO_LARGE] put of key '3'"))
                 : storeLater(key, value);

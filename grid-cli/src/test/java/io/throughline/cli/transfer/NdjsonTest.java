@@ -7,12 +7,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class NdjsonTest {
 
     private static List<Parsed> read(MapFormat format, byte[] file) throws IOException {
-        NdjsonReader reader = new NdjsonReader(new LineReader(new ByteArrayInputStream(file), 0, 1), format);
+        NdjsonReader reader =
+                new NdjsonReader(new LineReader(new ByteArrayInputStream(file), 0, 1, Limits.DEFAULT), format);
         List<Parsed> all = new ArrayList<>();
         for (Parsed next = reader.read(); next != null; next = reader.read()) {
             all.add(next);
@@ -57,6 +60,44 @@ class NdjsonTest {
                     .extracting(parsed -> ((Parsed.Entry) parsed).value())
                     .isEqualTo(document);
         }
+    }
+
+    @Test
+    void every_document_that_the_grid_stores_is_read() throws IOException {
+        String namesOfOneHash = IntStream.range(0, 1 << 10)
+                .mapToObj(i ->
+                        Integer.toBinaryString(i | 1 << 10).replace("0", "Aa").replace("1", "B@"))
+                .collect(Collectors.joining("\":1,\"", "{\"", "\":1}"));
+        for (String document :
+                List.of("[".repeat(500) + "]".repeat(500), "{\"" + "n".repeat(60_000) + "\":1}", namesOfOneHash)) {
+            assertThat(read(MapFormat.JSON, new NdjsonWriter(MapFormat.JSON).entry("k", document)))
+                    .singleElement()
+                    .isInstanceOf(Parsed.Entry.class);
+        }
+    }
+
+    @Test
+    void a_document_that_is_nested_too_deep_is_malformed() throws IOException {
+        for (int depth : List.of(501, 100_000)) {
+            String line = "{\"key\":\"a\",\"value\":" + "[".repeat(depth) + "]".repeat(depth) + "}";
+            assertThat(reasonOf(MapFormat.JSON, line)).contains("nested deeper than 500");
+        }
+    }
+
+    @Test
+    void half_of_a_surrogate_pair_is_malformed() throws IOException {
+        assertThat(reasonOf(MapFormat.TEXT, "{\"key\":\"a\\ud83d\",\"value\":\"1\"}"))
+                .contains("surrogate");
+        assertThat(reasonOf(MapFormat.TEXT, "{\"key\":\"a\",\"value\":\"\\ude00\"}"))
+                .contains("surrogate");
+    }
+
+    @Test
+    void the_longest_line_of_an_export_is_within_the_limit_whatever_the_heap() {
+        String line = new NdjsonWriter(MapFormat.TEXT).entry("\u0001".repeat(512), "\u0001".repeat(1 << 20));
+
+        assertThat(LineLimit.of(1 << 20, 32 << 20).heldBytes()).isGreaterThan(line.length());
+        assertThat(LineLimit.of(64 << 20, 512 << 20).longestBytes()).isGreaterThan(6 * (64 << 20));
     }
 
     @Test
@@ -109,6 +150,7 @@ class NdjsonTest {
                 .isEqualTo("not JSON at column 29: Unexpected close marker '}': expected ']'");
         assertThat(reasonOf(MapFormat.JSON, "{\"key\":\"a\",\"value\":NaN}"))
                 .isEqualTo("not JSON at column 23: Non-standard token 'NaN'");
+        assertThat(reasonOf(MapFormat.JSON, "{\u001E}")).endsWith("is allowed between tokens");
         for (String cut : List.of("{\"key\":\"a\",\"value\":{\"x\":1}", "{\"key\":\"a\",\"value\":{\"x\":1},")) {
             assertThat(reasonOf(MapFormat.JSON, cut)).startsWith("not JSON: the line ends before the object does.");
         }

@@ -1,0 +1,131 @@
+package io.throughline.cli.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What an export writes, an import reads back. The entries are random, and seeded. */
+class RoundTripTest {
+
+    private static final List<String> PIECES = List.of(
+            "key", "value", "a", "N", "7", " ", "\u00A0", "\uFEFF", "\u200B", "\u2028", "\uFFFD", "\u0001", "\"", "'",
+            ",", ";", "|", "\t", "\n", "\r", "\\", "=", "+", "-", "@", "ä", "😀");
+
+    private static final List<String> JSON_SPACES = List.of("", "", "", "", " ", "\t", "\n", "\r");
+
+    private final Random random = new Random(36);
+
+    /** The CSV writer of the first release, commit 6f123ea. Later ones differ only by quoting more. */
+    private static final class FirstCsvWriter implements EntryWriter {
+
+        @Override
+        public String header() {
+            return "key,value\n";
+        }
+
+        @Override
+        public String entry(String key, String value) {
+            return field(key) + "," + field(value) + "\n";
+        }
+
+        private static String field(String text) {
+            boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
+            return plain && !text.isBlank() ? text : "\"" + text.replace("\"", "\"\"") + "\"";
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void in_every_format_with_and_without_gzip(FileFormat format) throws IOException {
+        for (MapFormat values : MapFormat.values()) {
+            for (int round = 0; round < 100; round++) {
+                check(format.writer(values, warning -> {}), format, values, entries(values), round % 4 == 0);
+            }
+        }
+    }
+
+    @Test
+    void from_the_csv_of_the_first_release() throws IOException {
+        List<Map.Entry<String, String>> unquoted =
+                List.of(Map.entry(" lead", "1"), Map.entry("key", "value"), Map.entry("\u00A0", "\u00A0"));
+        check(new FirstCsvWriter(), FileFormat.CSV, MapFormat.TEXT, unquoted, false);
+        for (int round = 0; round < 300; round++) {
+            check(new FirstCsvWriter(), FileFormat.CSV, MapFormat.TEXT, entries(MapFormat.TEXT), false);
+        }
+    }
+
+    private static void check(
+            EntryWriter writer,
+            FileFormat format,
+            MapFormat values,
+            List<Map.Entry<String, String>> entries,
+            boolean gzip)
+            throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ExportFile output = ExportFile.stream(bytes, gzip)) {
+            output.write(writer.header());
+            for (Map.Entry<String, String> entry : entries) {
+                output.write(writer.entry(entry.getKey(), entry.getValue()));
+            }
+        }
+        CsvOptions csv = new CsvOptions("key", "value", null, null, false);
+        InputStream in = Compression.unpacked(new ByteArrayInputStream(bytes.toByteArray()));
+        EntryReader reader = new ImportFile(Path.of("-"), format, null, values, csv, Limits.DEFAULT)
+                .reader(in, Position.START, warning -> {});
+        List<Object> read = new ArrayList<>();
+        for (Parsed next = reader.read(); next != null; next = reader.read()) {
+            read.add(next instanceof Parsed.Entry entry ? Map.entry(entry.key(), entry.value()) : next);
+        }
+        assertThat(read).isEqualTo(entries);
+    }
+
+    private List<Map.Entry<String, String>> entries(MapFormat values) {
+        return IntStream.range(0, random.nextInt(40))
+                .mapToObj(i -> Map.entry(any(PIECES) + text(2), value(values)))
+                .toList();
+    }
+
+    private String value(MapFormat values) {
+        return switch (values) {
+            case TEXT -> text(6);
+            case JSON -> document(2);
+            case BINARY -> Base64.getEncoder().encodeToString(text(6).getBytes(UTF_8));
+        };
+    }
+
+    private String document(int depth) {
+        String document = switch (random.nextInt(depth == 0 ? 2 : 4)) {
+            case 0 -> any(List.of("null", "true", "-0", "1.50", "1e400"));
+            case 1 -> new TextNode(text(4)).toString();
+            case 2 -> "[" + document(depth - 1) + "," + document(depth - 1) + "]";
+            default -> "{" + new TextNode(text(2)) + ":" + document(depth - 1) + "}";
+        };
+        return any(JSON_SPACES) + document + any(JSON_SPACES);
+    }
+
+    private String text(int mostPieces) {
+        return IntStream.range(0, random.nextInt(mostPieces + 1))
+                .mapToObj(i -> any(PIECES))
+                .collect(Collectors.joining());
+    }
+
+    private String any(List<String> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

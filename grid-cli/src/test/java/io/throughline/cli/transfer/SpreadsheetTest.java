@@ -1,0 +1,42 @@
+package io.throughline.cli.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SpreadsheetTest {
+
+    private final List<String> said = new ArrayList<>();
+
+    @Test
+    void plain_csv_stays_exact_and_warns_once_of_formulas() {
+        for (String formula : List.of("=1+1", "@SUM(A1)", "+A1", "-2+3", "\t=1")) {
+            said.clear();
+            EntryWriter writer = FileFormat.CSV.writer(MapFormat.TEXT, said::add);
+
+            assertThat(writer.entry("first", formula)).isEqualTo(new CsvWriter().entry("first", formula));
+            writer.entry(formula, "second");
+
+            assertThat(said).singleElement().asString().contains("value of key 'first'", "--format spreadsheet");
+        }
+    }
+
+    @Test
+    void numbers_and_ordinary_text_cause_no_warning() {
+        EntryWriter writer = FileFormat.CSV.writer(MapFormat.TEXT, said::add);
+
+        List.of("", "-", "-5", "+1.5e3", "a=b", "me@example.org").forEach(text -> writer.entry("key", text));
+
+        assertThat(said).isEmpty();
+    }
+
+    @Test
+    void the_spreadsheet_form_marks_every_place_where_a_cell_may_begin() {
+        EntryWriter writer = FileFormat.SPREADSHEET.writer(MapFormat.TEXT, said::add);
+
+        assertThat(writer.entry("007", "=1+1;=2+2\n@A1;b")).isEqualTo("\"'007\",\"'=1+1;'=2+2\n'@A1;b\"\n");
+        assertThat(said).isEmpty();
+    }
+}
