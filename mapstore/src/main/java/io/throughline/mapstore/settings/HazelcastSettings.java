@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.ExecutorConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
+import com.hazelcast.partition.strategy.DefaultPartitioningStrategy;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
@@ -106,10 +107,17 @@ public final class HazelcastSettings {
 
     private static List<String> judge(Config hazelcast, GridConfig grid) {
         List<String> unsafe = new ArrayList<>();
-        int partitions = new HazelcastProperties(hazelcast).getInteger(ClusterProperty.PARTITION_COUNT);
+        HazelcastProperties properties = new HazelcastProperties(hazelcast);
+        int partitions = properties.getInteger(ClusterProperty.PARTITION_COUNT);
         if (partitions != grid.partitions()) {
             unsafe.add("hazelcast.partition.count is " + partitions + " and partitions in " + grid.file() + " is "
                     + grid.partitions() + ": the same key would belong to another partition");
+        }
+        String strategy = properties.getString(ClusterProperty.PARTITIONING_STRATEGY_CLASS);
+        if (!strategy.isEmpty() && !strategy.equals(DefaultPartitioningStrategy.class.getName())) {
+            unsafe.add(ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName() + " is " + strategy
+                    + " and should not be set, in hazelcast.yaml or as a system property: the shard of a key is found by its"
+                    + " whole key, so a row would be looked for on another shard");
         }
         int threads = hazelcast.findExecutorConfig(STORE_POOL).getPoolSize();
         if (threads < grid.partitions()) {

@@ -10,6 +10,7 @@ import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
+import com.hazelcast.partition.strategy.DefaultPartitioningStrategy;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.AttemptsConfig;
@@ -42,6 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HazelcastSettingsTest {
 
     private static final String DISCONNECTIONS = "hazelcast.partial.member.disconnection.resolution.heartbeat.count";
+
+    private static final String STRATEGY = "hazelcast.partitioning.strategy.class";
 
     private static final GridConfig GRID = new GridConfig(
             Path.of("throughline.yaml"),
@@ -193,6 +196,7 @@ class HazelcastSettingsTest {
                 unsafe(
                         "recently-active-split-brain-protection is missing",
                         c -> majority(c).setFunctionImplementation(members -> true)),
+                unsafe(STRATEGY + " is x.Y and should not be set", c -> c.setProperty(STRATEGY, "x.Y")),
                 unsafe("hazelcast.partition.count", c -> c.setProperty("hazelcast.partition.count", "11")));
     }
 
@@ -216,6 +220,24 @@ class HazelcastSettingsTest {
         assertThatThrownBy(() -> HazelcastSettings.check(config, GRID))
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContaining(key);
+    }
+
+    @Test
+    void a_partitioning_strategy_is_refused_as_a_system_property_too() {
+        System.setProperty(STRATEGY, "x.Y");
+        try {
+            assertThatThrownBy(() -> HazelcastSettings.check(completed(), GRID))
+                    .isInstanceOf(StartRefusedException.class)
+                    .hasMessageContaining(STRATEGY + " is x.Y");
+        } finally {
+            System.clearProperty(STRATEGY);
+        }
+    }
+
+    @Test
+    void the_default_partitioning_strategy_may_be_named() {
+        Config config = completed().setProperty(STRATEGY, DefaultPartitioningStrategy.class.getName());
+        assertThatCode(() -> HazelcastSettings.check(config, GRID)).doesNotThrowAnyException();
     }
 
     @Test
