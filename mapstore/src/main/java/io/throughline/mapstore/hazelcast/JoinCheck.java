@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast;
 
+import com.hazelcast.instance.BuildInfoProvider;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.impl.JoinRequest;
@@ -16,7 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns away who isn't of this grid. The oldest member asks its {@code NodeExtension} about each request to join, and sends what
  * that throws to the one who asked, who logs it and ends ({@code ClusterJoinManager} of Hazelcast 5.7, {@code
- * BeforeJoinCheckFailureOp}). There is no place where a check could be added, so the member's own extension is wrapped. Thread-safe.
+ * BeforeJoinCheckFailureOp}). There is no place where a check could be added, so the member's own extension is wrapped.
+ *
+ * <p>An Enterprise member keeps its extension, because Hazelcast casts it to its class there ({@code SetLicenseOperation}), which a
+ * proxy does not survive. Thread-safe.
  */
 public final class JoinCheck implements InvocationHandler {
 
@@ -44,7 +48,13 @@ public final class JoinCheck implements InvocationHandler {
         }
         members.mark(node.getLocalMember());
         try {
-            putInto(node, members);
+            if (BuildInfoProvider.getBuildInfo().isEnterprise()) {
+                log.warn(
+                        "on Hazelcast Enterprise this member cannot turn away members of other grids, or members without"
+                                + " Throughline. Give each grid a cluster-name of its own");
+            } else {
+                putInto(node, members);
+            }
             MergeFilter.passOver(node, members);
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
             log.warn("members of other grids can join this one, as this Hazelcast is unknown: {}", unknown.toString());
