@@ -1,5 +1,8 @@
 package io.throughline.mapstore.hazelcast;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
@@ -8,9 +11,7 @@ import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +32,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConcurrentRetries {
 
-    private final int partitions;
     private final Class<?> stepped;
     private final Class<?> offloaded;
     private final VarHandle delegateOfStepped;
     private final VarHandle delegateOfOffloaded;
     private final VarHandle supplierOfRunner;
     private final VarHandle queueOfRunner;
-    /** Weakly, as a runner keeps the operation that it began with. */
-    private final Map<String, AtomicReferenceArray<@Nullable WeakReference<StepRunner>>> lastByMap =
-            new ConcurrentHashMap<>();
+
+    /**
+     * The last runner of each map in each partition. A map is held weakly, so that a destroyed one is forgotten. A runner is held weakly
+     * because it keeps the operation that it began with.
+     */
+    private final LoadingCache<MapContainer, AtomicReferenceArray<@Nullable WeakReference<StepRunner>>> lastByMap;
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
     ConcurrentRetries(VarHandle supplierOfRunner, int partitions) throws ReflectiveOperationException {
         this.supplierOfRunner = supplierOfRunner;
-        this.partitions = partitions;
+        this.lastByMap = Caffeine.newBuilder()
+                .weakKeys()
+                .executor(Runnable::run)
+                .build(map -> new AtomicReferenceArray<>(partitions));
         this.stepped = handlerIn(StepRunner.class);
         this.offloaded = handlerIn(Offload.class);
         this.queueOfRunner = PrivateFields.handle(StepRunner.class, "offloadedOperations", Set.class);
@@ -67,7 +73,7 @@ final class ConcurrentRetries {
             return false;
         }
         leaveWithoutStepped(operation);
-        var last = lastByMap.computeIfAbsent(operation.getName(), map -> new AtomicReferenceArray<>(partitions));
+        var last = lastByMap.get(operation.getMapContainer());
         int partition = runner.getPartitionId();
         WeakReference<StepRunner> reference = last.get(partition);
         StepRunner other = reference == null ? null : reference.get();
@@ -79,6 +85,12 @@ final class ConcurrentRetries {
         }
         last.set(partition, new WeakReference<>(runner));
         return false;
+    }
+
+    /** How many maps have their last runners noted. */
+    long mapCount() {
+        lastByMap.cleanUp();
+        return lastByMap.estimatedSize();
     }
 
     private @Nullable MapOperation operationOf(StepRunner runner) {

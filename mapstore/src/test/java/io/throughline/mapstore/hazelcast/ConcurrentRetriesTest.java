@@ -1,13 +1,16 @@
 package io.throughline.mapstore.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MapOperationProvider;
+import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -15,9 +18,11 @@ import io.throughline.mapstore.fixture.RowHistory;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.TwoRuns;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -43,7 +48,7 @@ class ConcurrentRetriesTest {
     @BeforeAll
     void start(GridDatabase gridDatabase) {
         database = gridDatabase;
-        grid = EmbeddedGrid.start(database, 1);
+        grid = EmbeddedGrid.start(database, 1, yaml -> "undeclared-maps: refuse\n" + yaml);
         owner = grid.member(0);
         kv = grid.kv();
         history = RowHistory.keep(database, SHARD);
@@ -95,6 +100,31 @@ class ConcurrentRetriesTest {
         kv.setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
         assertThat(history.valuesOf(key)).containsExactly("before", "twice", "after");
         assertThat(kv.get(key)).isEqualTo("after");
+    }
+
+    @Test
+    void a_destroyed_map_is_forgotten() throws Exception {
+        Object executor = ((HazelcastInstanceProxy) owner)
+                .getOriginal()
+                .node
+                .getNodeEngine()
+                .getExecutionService()
+                .getExecutor(ExecutionService.MAP_STORE_OFFLOADABLE_EXECUTOR);
+        var retries = (ConcurrentRetries) PrivateFields.get(StackingExecutor.class, "concurrentRetries", executor);
+        long before = retries.mapCount();
+        List<IMap<String, String>> maps = IntStream.range(0, 20)
+                .mapToObj(number -> owner.<String, String>getMap("undeclared-" + number))
+                .toList();
+        maps.forEach(map -> assertThatThrownBy(() -> map.set("a", "1")).hasMessageContaining("MAP_UNDECLARED"));
+        assertThat(retries.mapCount()).isEqualTo(before + maps.size());
+
+        maps.forEach(IMap::destroy);
+
+        // Hazelcast's threads may still hold their last operation, and so its map.
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            System.gc();
+            assertThat(retries.mapCount()).isLessThan(before + maps.size() / 2);
+        });
     }
 
     private int waitingBackends() {
