@@ -13,7 +13,7 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Set;
 
-/** Has a member's partitions keep some maps in {@link GridRecordStore}s. */
+/** Has a member's partitions keep some maps in {@link GridRecordStore}s, and index them with {@link GridIndexes}. */
 final class GridPartitions {
 
     private static final String CREATES = "createRecordStore";
@@ -47,6 +47,7 @@ final class GridPartitions {
             throws ReflectiveOperationException {
         MapService service = engine.getService(MapService.SERVICE_NAME);
         MapServiceContext context = service.getMapServiceContext();
+        GridIndexes.putInto(context, maps);
         MapService ours = new Service(new GridPartitions(engine, maps, refreshed, wholeMaps, context).context());
         for (PartitionContainer partition : context.getPartitionContainers()) {
             PrivateFields.set(PartitionContainerImpl.class, "mapService", partition, ours);
