@@ -8,12 +8,13 @@
   </parent>
   <artifactId>mapstore</artifactId>
   <name>Throughline MapStore</name>
-  <description>The library: writes a Hazelcast map through to sharded PostgreSQL. Drop its jar into any Hazelcast 5 member.</description>
+  <description>The library: writes a Hazelcast map through to sharded PostgreSQL. Drop its jar into a Hazelcast 5.7 member.</description>
 
   <properties>
     <!-- These tests mostly wait, and have what they need in their own JVM. -->
     <tests.forks>4</tests.forks>
     <opentelemetry.version>1.62.0</opentelemetry.version>
+    <asm.version>9.10.1</asm.version>
   </properties>
 
   <dependencies>
@@ -21,6 +22,8 @@
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- Annotations that the driver's classes carry; the compiler warns where it can't find them. -->
     <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>${checker-qual.version}</version><scope>provided</scope></dependency>
+    <!-- Only for src/build/ListHazelcastLinks.java. -->
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
@@ -41,6 +44,30 @@
       <resource><directory>../sql</directory><targetPath>io/throughline/sql</targetPath></resource>
     </resources>
     <plugins>
+      <!-- Lists what our classes use of Hazelcast. A member checks the list against the Hazelcast that it starts on. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>hazelcast-links</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/src/build/ListHazelcastLinks.java</argument>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>${hazelcast.version}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- mapstore-…-all.jar: everything in one jar, under names of its own, to drop into a stock member. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
@@ -89,7 +116,7 @@
   </build>
 
   <profiles>
-    <!-- A server that is too old, for InspectionTest. -->
+    <!-- A server that is too old, for InspectionTest, and older versions of Hazelcast, for OtherHazelcastTest. -->
     <profile>
       <id>old-server</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
@@ -110,6 +137,8 @@
                       <version>14.20.0</version>
                       <destFileName>postgres-14.jar</destFileName>
                     </artifactItem>
+                    <artifactItem><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.5.0</version><outputDirectory>${project.build.directory}/other-hazelcast</outputDirectory></artifactItem>
+                    <artifactItem><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.6.0</version><outputDirectory>${project.build.directory}/other-hazelcast</outputDirectory></artifactItem>
                   </artifactItems>
                   <outputDirectory>${project.build.directory}</outputDirectory>
                 </configuration>

@@ -2,21 +2,24 @@ package io.throughline.mapstore.settings;
 
 import com.hazelcast.instance.BuildInfoProvider;
 import io.throughline.mapstore.StartRefusedException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the Hazelcast on the class path is one that the code can run on. Another dependency often brings an older one, and the first
- * that was missed would be a method in the middle of a putAll.
+ * Checks that the code can run on the Hazelcast that is on the class path. Another dependency often brings an older version, and the
+ * JVM would notice a missing method only when an operation first calls it.
  */
 public final class HazelcastBuild {
 
     private static final String MADE_FOR = "5.7";
 
-    /** Before it, {@code State.setResult} and {@code MapConfig.getPartitioningAttributeConfigs} were others. */
+    /** Versions before 5.4 lack so much that a list of it would help nobody. */
     private static final int OLDEST_MINOR = 4;
+
+    private static final int MISMATCHES_NAMED = 3;
 
     private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+).*");
 
@@ -28,14 +31,36 @@ public final class HazelcastBuild {
     public static void check() {
         String version = version();
         Matcher parts = VERSION.matcher(version);
-        if (!parts.matches() || version.startsWith(MADE_FOR + ".")) {
-            return;
-        }
-        int major = Integer.parseInt(parts.group(1));
-        if (major < 5 || (major == 5 && Integer.parseInt(parts.group(2)) < OLDEST_MINOR)) {
+        if (parts.matches() && isTooOld(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)))) {
             throw new StartRefusedException(refusal("is too old"));
         }
-        log.warn("Throughline is made for Hazelcast {}, and tested with no other; this is {}", MADE_FOR, version);
+        HazelcastLinks.read()
+                .ifPresentOrElse(
+                        HazelcastBuild::check,
+                        () -> log.warn(
+                                "{} is not on the class path, so Throughline cannot check that Hazelcast {} has all that it uses",
+                                HazelcastLinks.RESOURCE,
+                                version));
+        if (!version.startsWith(MADE_FOR + ".")) {
+            log.warn("Throughline is made for Hazelcast {}; this is {}", MADE_FOR, version);
+        }
+    }
+
+    private static boolean isTooOld(int major, int minor) {
+        return major < 5 || (major == 5 && minor < OLDEST_MINOR);
+    }
+
+    private static void check(HazelcastLinks links) {
+        // The compiler has checked this very version.
+        if (links.compiledAgainst().equals(version())) {
+            return;
+        }
+        List<String> mismatches = links.mismatches();
+        if (!mismatches.isEmpty()) {
+            int named = Math.min(mismatches.size(), MISMATCHES_NAMED);
+            throw new StartRefusedException(refusal("does not fit (" + String.join("; ", mismatches.subList(0, named))
+                    + (named < mismatches.size() ? "; and " + (mismatches.size() - named) + " more)" : ")")));
+        }
     }
 
     /** @throws StartRefusedException if it is Hazelcast that lacks what the code was compiled against, as a later one may */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hazelcast lets its version be overridden; the jars of 5.3.8 and 5.2.5 themselves were tried by hand. */
+/** Hazelcast lets its version be overridden. {@link OtherHazelcastTest} runs the jars of other versions. */
 class HazelcastBuildTest {
 
     @AfterEach
