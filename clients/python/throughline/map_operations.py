@@ -39,6 +39,7 @@ class MapOperations(Generic[V]):
         self.settings = settings
         self._fallbacks = fallbacks
         self._cache = cache
+        self._owners = _without_near_cache(cache)
         self._codec = Codec.of(settings)
         self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic)
         fallbacks.overlays.append(self._overlay)
@@ -57,7 +58,7 @@ class MapOperations(Generic[V]):
     def get(self, key: str) -> "Future[Reading[V]]":
         route = self._route(Verb.LOAD, key)
         return ResilientGet(
-            route, self.settings, self._cache, self._overlay, self._fallbacks.timeouts, self._value
+            route, self.settings, self._owners, self._overlay, self._fallbacks.timeouts, self._value
         ).start()
 
     @timed
@@ -131,6 +132,16 @@ class MapOperations(Generic[V]):
         self, route: Route, kind: Kind, value: Optional[Column] = None, expected: Optional[Column] = None
     ) -> DirectWrite:
         return DirectWrite(kind, route.operation, self.settings, value, expected, _new_id(kind))
+
+
+def _without_near_cache(cache: "Map[str, Any]") -> "Map[str, Any]":
+    """Returns a proxy of the same map that always reads from the member that owns the key.
+
+    A Near Cache can stay wrong for ever: it remembers that a key is absent, and a member sends no invalidation for a row that
+    was written straight to the shard. Hazelcast's API has no get that skips the Near Cache. Writes and evictions still use the
+    application's own proxy, so that they drop the key from its Near Cache.
+    """
+    return Map(cache.service_name, cache.name, cache._context)  # type: ignore[no-untyped-call]
 
 
 def _or_refused(call: Callable[[], Call[R]]) -> Call[R]:

@@ -6,6 +6,7 @@ import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.nearcache.NearCache;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.impl.MapService;
@@ -35,6 +36,14 @@ interface Evictor {
     private static CompletableFuture<?> throughClient(HazelcastClientInstanceImpl client, String map, String key) {
         Data data = client.getSerializationService().toData(key);
         int partition = client.getClientPartitionService().getPartitionId(data);
+        // Like IMap.evict, this drops the key from the Near Cache too, which the application's own IMap reads from.
+        NearCache<Object, Object> nearCache = client.getProxyManager()
+                .getContext()
+                .getNearCacheManager(MapService.SERVICE_NAME)
+                .getNearCache(map);
+        if (nearCache != null) {
+            nearCache.invalidate(nearCache.isSerializeKeys() ? data : key);
+        }
         return new ClientInvocation(
                         client, MapEvictCodec.encodeRequest(map, data, ThreadUtil.getThreadId()), map, partition)
                 .invoke();

@@ -1,6 +1,7 @@
 package io.throughline.client;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.mapstore.GridConfigException;
@@ -56,7 +57,8 @@ public final class ResilientGrid implements AutoCloseable {
      * @throws GridConfigException if throughline.yaml has no such map
      */
     public <V> ResilientMap<V> map(String name) {
-        return new ResilientMap<>(hazelcast.getMap(name), shards.map(name), fallbacks);
+        IMap<String, Object> map = hazelcast.getMap(name);
+        return new ResilientMap<>(map, CacheReader.of(hazelcast, map), shards.map(name), fallbacks);
     }
 
     /**

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Promises.</b> What this client wrote, it reads. What it was told is written survives the loss of any machine. Nothing
  * that it gave up on can overwrite what was acknowledged later. Other clients see what it wrote through the cache at once,
- * and what it wrote directly at the latest when the maps' time to live (5 s) has passed.
+ * and what it wrote directly at the latest when the maps' time to live (5 s) has passed. This also holds on a
+ * client with a Near Cache, because the resilient map never reads from it.
  *
  * <p><b>Times.</b> An operation waits {@code fallback.cache-timeout} for the cache (250 ms), and {@code
  * fallback.direct-timeout} for the shard (15 s), which rides through a failover.
@@ -41,11 +42,13 @@ import org.jspecify.annotations.Nullable;
 public final class ResilientMap<V> {
 
     private final IMap<String, Object> map;
+    private final CacheReader cache;
     private final DirectMap rows;
     private final Fallbacks fallbacks;
 
-    ResilientMap(IMap<String, Object> map, DirectMap rows, Fallbacks fallbacks) {
+    ResilientMap(IMap<String, Object> map, CacheReader cache, DirectMap rows, Fallbacks fallbacks) {
         this.map = map;
+        this.cache = cache;
         this.rows = rows;
         this.fallbacks = fallbacks;
     }
@@ -175,7 +178,8 @@ public final class ResilientMap<V> {
     }
 
     private CompletableFuture<Reading<V>> started(DirectRead read) {
-        return measured(Operation.GET, new ResilientRead<V>(map, read, fallbacks).start(), Reading::servedBy);
+        return measured(
+                Operation.GET, new ResilientRead<V>(map.getName(), cache, read, fallbacks).start(), Reading::servedBy);
     }
 
     private CompletableFuture<ServedBy> startRemove(String key) {

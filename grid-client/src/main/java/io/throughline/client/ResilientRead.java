@@ -1,6 +1,5 @@
 package io.throughline.client;
 
-import com.hazelcast.map.IMap;
 import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.mapstore.ErrorCode;
@@ -17,22 +16,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResilientRead<V> {
 
-    private final IMap<String, Object> map;
+    private final String map;
+    private final CacheReader cache;
     private final DirectRead read;
     private final Fallbacks fallbacks;
     private final CompletableFuture<Reading<V>> result = new CompletableFuture<>();
     private final AtomicBoolean decided = new AtomicBoolean();
     private final Sending sending;
 
-    ResilientRead(IMap<String, Object> map, DirectRead read, Fallbacks fallbacks) {
+    ResilientRead(String map, CacheReader cache, DirectRead read, Fallbacks fallbacks) {
         this.map = map;
+        this.cache = cache;
         this.read = read;
         this.fallbacks = fallbacks;
         this.sending = new Sending(fallbacks.config().directTimeout());
     }
 
     CompletableFuture<Reading<V>> start() {
-        if (fallbacks.overlay().has(map.getName(), read.key())) {
+        if (fallbacks.overlay().has(map, read.key())) {
             fromTheShard(null, true);
             return result;
         }
@@ -60,7 +61,7 @@ final class ResilientRead<V> {
 
     private CompletableFuture<Object> send() {
         try {
-            return map.getAsync(read.key()).toCompletableFuture();
+            return cache.get(read.key());
         } catch (RuntimeException notSent) {
             return CompletableFuture.failedFuture(notSent);
         }
@@ -110,7 +111,7 @@ final class ResilientRead<V> {
             if (failure == null) {
                 Permit.giveBack(permit, fallbacks.quick(found.begunNanos()));
                 if (!again) {
-                    fallbacks.overlay().add(map.getName(), read.key());
+                    fallbacks.overlay().add(map, read.key());
                 }
                 complete(found.value(), ServedBy.SHARD);
             } else {
