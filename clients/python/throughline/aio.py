@@ -1,12 +1,13 @@
 """The map for asyncio."""
 
 import asyncio
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future
 from functools import partial
 from typing import Callable, Dict, Generic, Iterable, Mapping, TypeVar
 
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
+from throughline.workers import on_new_thread
 
 V = TypeVar("V")
 T = TypeVar("T")
@@ -14,12 +15,7 @@ T = TypeVar("T")
 
 async def _aside(begin: "Callable[[], Future[T]]") -> T:
     """Thousands of operations take seconds to begin, so a thread of its own does it, and the loop goes on."""
-    thread = ThreadPoolExecutor(1, "throughline-begin")
-    try:
-        begun = thread.submit(begin)
-    finally:
-        thread.shutdown(wait=False)
-    under_way: "Future[T]" = await asyncio.wrap_future(begun)
+    under_way: "Future[T]" = await asyncio.wrap_future(on_new_thread(begin, "throughline-begin"))
     return await asyncio.wrap_future(under_way)
 
 

@@ -4,10 +4,12 @@ What meets a locked row goes on beside them, with others of its kind.
 """
 
 import threading
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future
+from functools import partial
 from typing import Callable
 
 from throughline.failures import RowLocked
+from throughline.workers import Workers, WorkersClosed
 
 
 class LaneFull(Exception):
@@ -22,8 +24,8 @@ class Lane:
     """Thread-safe."""
 
     def __init__(self, shard: str, connections: int, queue_limit: int):
-        self._executor = ThreadPoolExecutor(connections, thread_name_prefix=f"throughline-{shard}")
-        self._locked = ThreadPoolExecutor(connections, thread_name_prefix=f"throughline-locked-{shard}")
+        self._executor = Workers(connections, f"throughline-{shard}")
+        self._locked = Workers(connections, f"throughline-locked-{shard}")
         self._full = (
             f"{queue_limit} operations of this client wait for {shard} already, which is fallback.queue-limit"
         )
@@ -52,8 +54,8 @@ class Lane:
                 raise LaneFull(self._full)
             self._free -= 1
         try:
-            future = self._executor.submit(self._run, work)
-        except RuntimeError:
+            future = self._executor.submit(partial(self._run, work))
+        except WorkersClosed:
             self._leave()
             raise LaneClosed("this client has been closed") from None
         return lambda: self._withdraw(future)
@@ -66,7 +68,7 @@ class Lane:
         try:
             work()
         except RowLocked:
-            self._locked.submit(self._run, work)
+            self._locked.submit(partial(self._run, work))
             return
         except BaseException:
             self._leave()
@@ -79,5 +81,5 @@ class Lane:
 
     def close(self) -> None:
         """Ends what has been taken on first."""
-        self._executor.shutdown(wait=True)
-        self._locked.shutdown(wait=True)
+        self._executor.close()
+        self._locked.close()
