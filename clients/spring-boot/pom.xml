@@ -14,6 +14,7 @@
   <properties>
     <boot-3.version>3.5.16</boot-3.version>
     <boot-4.version>4.2.0</boot-4.version>
+    <reactor.version>3.9.0</reactor.version>
   </properties>
 
   <dependencies>
@@ -21,6 +22,7 @@
     <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <!-- The application brings Boot, in its own version. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${boot-3.version}</version><scope>provided</scope></dependency>
     <dependency>
@@ -31,6 +33,7 @@
       <!-- Its packages are Boot 4's alone; what it needs has the same names in 3.5. -->
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId><version>${reactor.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>

@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -119,10 +120,42 @@ class ApplicationTest {
     @Test
     void what_does_not_work_says_so_and_names_the_way_out() {
         assertThatThrownBy(() -> prices.withoutText(Prices.EURO)).hasMessageContaining("key = \"#order.id\"");
-        assertThatThrownBy(() -> prices.unreadable("u")).hasMessageContaining("cache 'prices': ");
         assertThatThrownBy(() -> prices.misspelt("m"))
                 .hasMessageContaining("there is no cache 'price': throughline.cache.maps has words, prices");
         assertThatThrownBy(prices::forgetAll).hasMessageContaining("can't be cleared as a whole");
+    }
+
+    @Nested
+    class WithTheStartersConfigurer extends CachedResultsContract {
+        WithTheStartersConfigurer() {
+            super(grid, Orders.Application.class);
+        }
+    }
+
+    @Nested
+    class WithAConfigurerThatOnlyHandlesErrors extends CachedResultsContract {
+        WithAConfigurerThatOnlyHandlesErrors() {
+            super(grid, Orders.LenientApplication.class);
+        }
+    }
+
+    @Nested
+    class WithAConfigurerThatDecoratesTheCaches extends CachedResultsContract {
+        WithAConfigurerThatDecoratesTheCaches() {
+            super(grid, Orders.DecoratingApplication.class);
+        }
+    }
+
+    @Test
+    void results_keep_their_types_with_an_interceptor_of_the_application() {
+        try (ConfigurableApplicationContext intercepting =
+                grid.run(Orders.InterceptingApplication.class, "--throughline.cache.maps=prices")) {
+            Orders orders = intercepting.getBean(Orders.class);
+
+            assertThat(orders.names("intercepted")).containsEntry(1, "tea");
+            assertThat(orders.names("intercepted")).containsEntry(1, "tea");
+            assertThat(orders.calls()).isOne();
+        }
     }
 
     @Test

@@ -84,11 +84,6 @@ class Prices {
         return ids.length == 1 ? EURO : cached.chained(cached, Arrays.copyOfRange(ids, 1, ids.length));
     }
 
-    @Cacheable("prices")
-    public Comparable<Price> unreadable(String id) {
-        return other -> 0;
-    }
-
     @Cacheable("price")
     public String misspelt(String id) {
         return "";

@@ -1,19 +1,75 @@
 package io.throughline.spring.cache;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.io.IOException;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.BaseStream;
 
-/** How results and keys are written. Not the application's own mapper: what that changes for its HTTP answers would change rows. */
+/**
+ * The mappers for results and keys. They are separate from the application's own mapper, so that a setting for its HTTP answers
+ * cannot change rows.
+ */
 final class CacheJson {
 
-    static final ObjectMapper MAPPER = JsonMapper.builder()
-            .findAndAddModules()
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            // A later release of the application has cached what this one doesn't know yet.
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .build();
+    /**
+     * Writes like the starter of release 25e2933, and reads like it except that sets keep their order. Its settings must not change:
+     * keys and plain rows depend on them.
+     */
+    static final ObjectMapper PLAIN = plain().build();
+
+    /** Keeps offsets, zones and the scale of decimals. */
+    static final ObjectMapper EXACT = exact().build();
 
     private CacheJson() {}
+
+    /** Returns a mapper like {@link #EXACT} that also writes and reads the class of each value. */
+    static ObjectMapper typed(ResultClasses classes) {
+        return exact().setDefaultTyping(new ClassNames(classes)).build();
+    }
+
+    private static JsonMapper.Builder plain() {
+        return JsonMapper.builder()
+                .findAndAddModules()
+                .addModule(new SimpleModule("throughline-cache")
+                        .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
+                        .addSerializer(Iterator.class, new SingleUse())
+                        .addSerializer(BaseStream.class, new SingleUse()))
+                .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                // A later release of the application has cached what this one doesn't know yet.
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    }
+
+    private static JsonMapper.Builder exact() {
+        return plain().enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+    }
+
+    /** Refuses an iterator or a stream. Writing one would use it up before the method's caller gets it. */
+    private static final class SingleUse extends JsonSerializer<Object> {
+
+        @Override
+        public void serialize(Object value, JsonGenerator json, SerializerProvider provider) throws IOException {
+            throw JsonMappingException.from(json, "an iterator or a stream can be read only once");
+        }
+
+        @Override
+        public void serializeWithType(
+                Object value, JsonGenerator json, SerializerProvider provider, TypeSerializer types)
+                throws IOException {
+            serialize(value, json, provider);
+        }
+    }
 }

@@ -3,8 +3,11 @@ package io.throughline.spring.cache;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.cache.interceptor.SimpleKey;
 
 /**
  * A row's key from what a cached method was called with. One parameter is its own text: {@code prices.of(7)} is the row
@@ -24,6 +27,11 @@ final class CacheKey {
 
     /** @param key a parameter, what {@link #of} made of several, or what {@code key = "…"} says */
     static String text(String cache, Object key) {
+        if (key instanceof SimpleKey several) {
+            // An application's own CachingConfigurer leaves Spring's key generator in place, whose key has no getter.
+            Object parameters = new DirectFieldAccessor(several).getPropertyValue("params");
+            return text(cache, Arrays.asList((Object[]) Objects.requireNonNull(parameters)));
+        }
         if (!isReadable(key)) {
             throw new IllegalArgumentException(
                     "cache '" + cache + "': a key of " + key.getClass().getName()
@@ -35,8 +43,8 @@ final class CacheKey {
         }
         try {
             // A text that looks like several parameters is an array of one.
-            String json = CacheJson.MAPPER.writeValueAsString(key instanceof String ? Arrays.asList(key) : key);
-            return json.startsWith("\"") ? CacheJson.MAPPER.readValue(json, String.class) : json;
+            String json = CacheJson.PLAIN.writeValueAsString(key instanceof String ? Arrays.asList(key) : key);
+            return json.startsWith("\"") ? CacheJson.PLAIN.readValue(json, String.class) : json;
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cache '" + cache + "': no key can be made of " + key, e);
         }

@@ -1,11 +1,12 @@
 package io.throughline.spring.cache;
 
-import com.fasterxml.jackson.databind.JavaType;
 import io.throughline.client.Decision;
 import io.throughline.client.ResilientMap;
 import io.throughline.mapstore.config.ValueFormat;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
@@ -19,26 +20,14 @@ final class GridCache implements Cache {
     private final String name;
     private final ResilientMap<Object> map;
     private final CacheValue values;
-    private final ConcurrentMap<String, Object> loading;
+    private final ThreadLocal<@Nullable Caller> currentMethod;
+    private final ConcurrentMap<String, Object> loading = new ConcurrentHashMap<>();
 
-    GridCache(String name, ResilientMap<Object> map, ValueFormat format) {
-        this(
-                name,
-                map,
-                new CacheValue(name, format, CacheJson.MAPPER.constructType(Object.class)),
-                new ConcurrentHashMap<>());
-    }
-
-    private GridCache(String name, ResilientMap<Object> map, CacheValue values, ConcurrentMap<String, Object> loading) {
+    GridCache(String name, ResilientMap<Object> map, ValueFormat format, ThreadLocal<@Nullable Caller> currentMethod) {
         this.name = name;
         this.map = map;
-        this.values = values;
-        this.loading = loading;
-    }
-
-    /** The same cache, for a method that returns this. */
-    GridCache of(JavaType type) {
-        return new GridCache(name, map, new CacheValue(name, values.format(), type), loading);
+        this.values = new CacheValue(name, format);
+        this.currentMethod = currentMethod;
     }
 
     @Override
@@ -53,19 +42,19 @@ final class GridCache implements Cache {
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        return found(map.get(text(key)).value());
+        return read(key, reader());
     }
 
     @Override
     public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-        GridCache typed = type == null ? this : of(CacheJson.MAPPER.constructType(type));
-        return unwrapped(typed.get(key));
+        return unwrapped(read(key, type == null ? reader() : Caller.reading(type)));
     }
 
     /** Side by side, callers in this application wait for the first one's result. */
     @Override
     public <T> @Nullable T get(Object key, Callable<T> loader) {
-        ValueWrapper found = get(key);
+        Caller caller = reader();
+        ValueWrapper found = read(key, caller);
         if (found != null) {
             return unwrapped(found);
         }
@@ -73,15 +62,15 @@ final class GridCache implements Cache {
         Object turn = loading.computeIfAbsent(text(key), text -> new Object());
         synchronized (turn) {
             try {
-                return unwrapped(load(key, loader));
+                return unwrapped(load(key, loader, caller));
             } finally {
                 loading.remove(text(key), turn);
             }
         }
     }
 
-    private ValueWrapper load(Object key, Callable<?> loader) {
-        ValueWrapper meanwhile = get(key);
+    private ValueWrapper load(Object key, Callable<?> loader, Caller caller) {
+        ValueWrapper meanwhile = read(key, caller);
         if (meanwhile != null) {
             return meanwhile;
         }
@@ -91,37 +80,65 @@ final class GridCache implements Cache {
         } catch (Exception e) {
             throw new ValueRetrievalException(key, loader, e);
         }
-        put(key, result);
+        write(key, result, caller);
         return new SimpleValueWrapper(result);
     }
 
     @Override
     public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
+        Caller caller = reader();
         // On a thread of its own, as the method may run in what follows, and the map's threads must not block.
         return map.getAsync(text(key))
-                .thenApplyAsync(reading -> found(reading.value()))
+                .thenApplyAsync(reading -> values.found(reading.value(), caller))
                 .toCompletableFuture();
     }
 
     @Override
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+        Caller caller = reader();
         return retrieve(key)
                 .thenCompose(found -> found == null
-                        ? loader.get()
-                                .thenCompose(result -> map.putAsync(text(key), values.stored(result))
-                                        .thenApply(done -> result))
+                        ? loader.get().thenCompose(result -> writeAsync(key, result, caller))
                         : CompletableFuture.completedFuture(GridCache.<T>unwrapped(found)));
+    }
+
+    private <T> CompletionStage<T> writeAsync(Object key, T result, Caller caller) {
+        return values.stored(result, caller)
+                .map(value -> map.putAsync(text(key), value).thenApplyAsync(done -> result))
+                .orElseGet(() -> CompletableFuture.completedFuture(result));
     }
 
     @Override
     public void put(Object key, @Nullable Object result) {
-        map.put(text(key), values.stored(result));
+        write(key, result, writer(result));
+    }
+
+    private void write(Object key, @Nullable Object result, Caller caller) {
+        Optional<Object> value = values.stored(result, caller);
+        if (value.isPresent()) {
+            map.put(text(key), value.get());
+        } else if (caller.replaces()) {
+            // Otherwise the result that this one should replace would be served for ever.
+            evict(key);
+        }
     }
 
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object result) {
-        Decision<Object> decision = map.putIfAbsent(text(key), values.stored(result));
-        return decision.applied() ? null : found(decision.current());
+        Optional<Object> value = values.stored(result, writer(result));
+        if (value.isEmpty()) {
+            return get(key);
+        }
+        Decision<Object> decision = map.putIfAbsent(text(key), value.get());
+        if (decision.applied()) {
+            return null;
+        }
+        ValueWrapper present = values.found(decision.current(), reader());
+        if (present == null) {
+            // A row that cannot be read counts as absent, and null tells the caller that its result was stored.
+            map.put(text(key), value.get());
+        }
+        return present;
     }
 
     @Override
@@ -141,8 +158,18 @@ final class GridCache implements Cache {
         return CacheKey.text(name, key);
     }
 
-    private @Nullable ValueWrapper found(@Nullable Object stored) {
-        return stored == null ? null : new SimpleValueWrapper(values.result(stored));
+    private @Nullable ValueWrapper read(Object key, Caller caller) {
+        return values.found(map.get(text(key)).value(), caller);
+    }
+
+    private Caller reader() {
+        Caller method = currentMethod.get();
+        return method == null ? Caller.reading(Object.class) : method;
+    }
+
+    private Caller writer(@Nullable Object result) {
+        Caller method = currentMethod.get();
+        return method == null ? Caller.writing(result) : method;
     }
 
     // The method's own type, or the one that the caller has named.

@@ -4,14 +4,18 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.spring.ThroughlineAutoConfiguration;
 import io.throughline.spring.ThroughlineProperties;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.KeyGenerator;
@@ -47,7 +51,7 @@ public class GridCacheAutoConfiguration {
         return new CachingConfigurer() {
             @Override
             public CacheResolver cacheResolver() {
-                return new TypedCacheResolver(caches);
+                return new TypedCacheResolver(caches, caches::resolve);
             }
 
             @Override
@@ -60,6 +64,22 @@ public class GridCacheAutoConfiguration {
                 return errors.getIfUnique();
             }
         };
+    }
+
+    /** Keeps the methods' types when the application has its own {@code CachingConfigurer}, resolver or cache manager. */
+    @Bean
+    static TypedCacheInterceptor.Installer throughlineCacheInterceptorInstaller(BeanFactory beans) {
+        return new TypedCacheInterceptor.Installer(beans);
+    }
+
+    /** Does the same for what the installer cannot replace: AspectJ's aspect, and an application's subclass of the interceptor. */
+    @Bean
+    SmartInitializingSingleton throughlineCacheResolverInstaller(
+            GridCacheManager caches, ObjectProvider<CacheAspectSupport> aspects) {
+        return () -> aspects.stream()
+                .filter(aspect -> !(aspect instanceof TypedCacheInterceptor))
+                .forEach(aspect -> aspect.setCacheResolver(new TypedCacheResolver(
+                        caches, Objects.requireNonNullElse(aspect.getCacheResolver(), caches::resolve))));
     }
 
     /** A property's own condition doesn't know lists. */

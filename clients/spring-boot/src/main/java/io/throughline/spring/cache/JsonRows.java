@@ -1,0 +1,119 @@
+package io.throughline.spring.cache;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the results of one cache as JSON and reads them back. Thread-safe.
+ *
+ * <p>A row is written only after it has been read back and found to be the same as the result. It has the first of three forms that
+ * passes this check:
+ *
+ * <ol>
+ *   <li>The result's plain JSON.
+ *   <li>{@code ["throughline:exact", JSON]}, where the JSON has offsets, zones or decimals.
+ *   <li>{@code ["throughline:typed", JSON]}, where the JSON also names the class of each value.
+ * </ol>
+ *
+ * <p>The starter of release 25e2933 knows only the first form, and may use the same rows during an upgrade. It must either get the
+ * right result or fail. So the first form is used only if that release reads it correctly, and the others only if it cannot read them.
+ * It cannot turn an array into a bean, a map or a date. For the types that accept any array, such as {@code Object} and
+ * {@code List<Object>}, the row gets a {@link #GUARD}.
+ */
+final class JsonRows {
+
+    private static final String EXACT = "[\"throughline:exact\",";
+    private static final String TYPED = "[\"throughline:typed\",";
+
+    /** An extra element before the JSON. Jackson refuses a number of more than 1,000 digits, whatever type it is reading. */
+    private static final String GUARD = "1" + "0".repeat(1000) + ",";
+
+    private final ObjectMapper typed = CacheJson.typed(new ResultClasses());
+
+    String write(@Nullable Object result, JavaType type) throws NotCacheableException {
+        Optional<String> plain = plain(result, type);
+        if (plain.isPresent()) {
+            return plain.get();
+        }
+        try {
+            return marked(EXACT, CacheJson.EXACT, result, type);
+        } catch (NotCacheableException needsClassNames) {
+            return marked(TYPED, typed, result, type);
+        }
+    }
+
+    private Optional<String> plain(@Nullable Object result, JavaType type) {
+        try {
+            String row = CacheJson.PLAIN.writeValueAsString(result);
+            requireSame(result, CacheJson.PLAIN.readValue(row, type));
+            requireSame(result, read(row, type));
+            return Optional.of(row);
+        } catch (IOException | RuntimeException | NotCacheableException needsAnotherForm) {
+            return Optional.empty();
+        }
+    }
+
+    private String marked(String mark, ObjectMapper mapper, @Nullable Object result, JavaType type)
+            throws NotCacheableException {
+        String json;
+        try {
+            json = mapper.writerFor(type).writeValueAsString(result);
+            requireSame(result, read(mark + json + "]", type));
+        } catch (IOException | RuntimeException failure) {
+            throw new NotCacheableException("Jackson cannot write it and read it back: " + reason(failure));
+        }
+        String row = mark + json + "]";
+        if (earlierReleaseAccepts(row, type)) {
+            row = mark + GUARD + json + "]";
+            if (earlierReleaseAccepts(row, type)) {
+                throw new NotCacheableException("an earlier release of the starter would misread its row");
+            }
+        }
+        return row;
+    }
+
+    private static boolean earlierReleaseAccepts(String row, JavaType type) {
+        try {
+            CacheJson.PLAIN.readValue(row, type);
+            return true;
+        } catch (IOException | RuntimeException refused) {
+            return false;
+        }
+    }
+
+    private static void requireSame(@Nullable Object result, @Nullable Object copy) throws NotCacheableException {
+        Optional<String> difference = Comparison.difference(result, copy);
+        if (difference.isPresent()) {
+            throw new NotCacheableException(difference.get());
+        }
+    }
+
+    @Nullable
+    Object read(String row, JavaType type) throws IOException {
+        if (row.startsWith(TYPED)) {
+            return parse(typed, unmarked(row, TYPED), type);
+        }
+        return parse(CacheJson.EXACT, row.startsWith(EXACT) ? unmarked(row, EXACT) : row, type);
+    }
+
+    private static String unmarked(String row, String mark) {
+        int start = mark.length() + (row.startsWith(GUARD, mark.length()) ? GUARD.length() : 0);
+        return row.substring(start, row.lastIndexOf(']'));
+    }
+
+    private static @Nullable Object parse(ObjectMapper mapper, String json, JavaType type) throws IOException {
+        try (JsonParser parser = new DecimalParser(mapper.createParser(json))) {
+            return mapper.readValue(parser, type);
+        }
+    }
+
+    /** Returns a failure's message without the excerpt of the JSON that Jackson adds. */
+    static String reason(Exception failure) {
+        return failure instanceof JsonProcessingException jackson ? jackson.getOriginalMessage() : failure.toString();
+    }
+}

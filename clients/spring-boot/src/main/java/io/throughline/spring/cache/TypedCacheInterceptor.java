@@ -1,0 +1,57 @@
+package io.throughline.spring.cache;
+
+import java.util.Collection;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Spring's interceptor for cached methods, with a {@link TypedCacheResolver} around whichever resolver a method uses. Thread-safe.
+ *
+ * <p>Providing a resolver is not enough. Spring accepts only one {@code CachingConfigurer}, so an application's own displaces the
+ * starter's, and an annotation can name a resolver or a cache manager too. Only {@code getCaches} sees all of them.
+ */
+final class TypedCacheInterceptor extends CacheInterceptor {
+
+    private final transient Supplier<GridCacheManager> caches;
+
+    private TypedCacheInterceptor(CacheInterceptor original, Supplier<GridCacheManager> caches) {
+        this.caches = caches;
+        // Suppliers, because the application's configurer must not be created this early.
+        configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
+        setCacheOperationSource(original.getCacheOperationSource());
+    }
+
+    @Override
+    protected Collection<? extends Cache> getCaches(
+            CacheOperationInvocationContext<CacheOperation> call, CacheResolver resolver) {
+        return super.getCaches(call, new TypedCacheResolver(caches.get(), resolver));
+    }
+
+    /** Replaces the interceptor of {@code @EnableCaching}. It has priority, so that it exists before any proxy asks for that bean. */
+    record Installer(BeanFactory beans) implements BeanPostProcessor, PriorityOrdered {
+
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (bean.getClass() != CacheInterceptor.class) {
+                return bean;
+            }
+            TypedCacheInterceptor typed = new TypedCacheInterceptor(
+                    (CacheInterceptor) bean, SingletonSupplier.of(() -> beans.getBean(GridCacheManager.class)));
+            typed.setBeanFactory(beans);
+            return typed;
+        }
+
+        @Override
+        public int getOrder() {
+            return LOWEST_PRECEDENCE;
+        }
+    }
+}
