@@ -90,7 +90,7 @@ class JsonRowsTest {
                 arguments(type(new TypeReference<Map<Integer, String>>() {}), Map.of(1, "tea"), "{\"1\":\"tea\"}"),
                 arguments(
                         type(new TypeReference<Set<Payment>>() {}),
-                        Set.of(new Payment(), new Payment()),
+                        Set.copyOf(List.of(new Payment(), new Payment())),
                         "[{\"cents\":100},{\"cents\":100}]"),
                 arguments(
                         type(Attachment.class),
