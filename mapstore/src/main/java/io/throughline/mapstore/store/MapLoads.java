@@ -93,7 +93,9 @@ final class MapLoads implements WholeMaps, AutoCloseable {
         CompletableFuture<Void> load = CompletableFuture.runAsync(
                         () -> prepare(map, replace, loads), MapLoads::inThread)
                 .thenCompose(prepared -> begin(loads))
-                .whenComplete((done, failed) -> tellOlderMembers(map));
+                // A load that finds memory full may have ended already. This is a partition's thread, which must
+                // not call other partitions.
+                .whenCompleteAsync((done, failed) -> tellOlderMembers(map), MapLoads::inThread);
         asked.merge(map, load, (before, now) -> before.isDone() ? now : CompletableFuture.allOf(before, now));
     }
 
