@@ -24,7 +24,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
     }
 
     ExitCode exitCode() {
-        if (!evidence.unanswered().isEmpty()) {
+        if (!evidence.unanswered().isEmpty() || !evidence.needlessErrors().isEmpty()) {
             return ExitCode.NO;
         }
         return switch (result.check().verdict()) {
@@ -42,6 +42,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 + evidence.rows().nodes().size() + " nodes compared.");
         new TreeMap<>(evidence.failures()).forEach((code, count) -> remarks.add("  " + count + " × " + code));
         evidence.unanswered().forEach(asked -> remarks.add("Never answered: " + asked));
+        evidence.needlessErrors().forEach(error -> remarks.add("Failed although no fault struck: " + error));
         evidence.obstacles().forEach(obstacle -> remarks.add("Not checked: " + obstacle));
         return remarks;
     }
@@ -55,6 +56,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
         ObjectNode failures = json.putObject("failures");
         new TreeMap<>(evidence.failures()).forEach(failures::put);
         evidence.unanswered().forEach(json.putArray("unanswered")::add);
+        evidence.needlessErrors().forEach(json.putArray("needlessErrors")::add);
         evidence.obstacles().forEach(json.putArray("obstacles")::add);
         return json;
     }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param rows of every node, once all was well again and no client wrote any more
  * @param ailments what was not well again in time; empty where all was
  * @param unanswered operations that had no answer minutes after all was well; empty where all had
+ * @param needlessErrors the first error of each kind in a run without faults; empty in other runs
  */
 record Evidence(
         List<Operation> operations,
@@ -27,7 +28,8 @@ record Evidence(
         List<Nemesis.Unrest> unrest,
         FinalRows rows,
         List<String> ailments,
-        List<String> unanswered) {
+        List<String> unanswered,
+        List<String> needlessErrors) {
 
     /** Why not everything can be checked; empty where it can. */
     List<String> obstacles() {

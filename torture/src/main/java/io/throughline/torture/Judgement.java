@@ -9,16 +9,10 @@ import io.throughline.torture.grid.NodeRows;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Hands to the checker what was seen, and what was going on meanwhile. Pure. */
@@ -50,9 +44,7 @@ final class Judgement {
                 .fellBack(operation -> evidence.direct().get(operation.id()))
                 .moved(during(evidence.unrest(), MOVING))
                 .cutOff(during(evidence.unrest(), CUTTING));
-        Set<String> keys = new TreeSet<>();
-        evidence.operations().forEach(operation -> keys.add(operation.key()));
-        return new HistoryChecker(circumstances).check(evidence.operations(), stored(evidence.rows(), keys));
+        return new HistoryChecker(circumstances).check(evidence.operations(), key -> stored(evidence.rows(), key));
     }
 
     private static long staleness(Evidence evidence) {
@@ -70,25 +62,16 @@ final class Judgement {
     }
 
     /** A key's copies are the nodes of the shard that has a row of it; where none has, every node. */
-    static Map<String, List<StoredValue>> stored(FinalRows rows, Collection<String> keys) {
-        Map<String, Set<String>> shards = new HashMap<>();
-        rows.nodes()
-                .forEach(node -> node.values()
-                        .keySet()
-                        .forEach(key -> shards.computeIfAbsent(key, unseen -> new HashSet<>())
-                                .add(node.shard())));
-        Map<String, List<StoredValue>> stored = new HashMap<>();
-        for (String key : keys) {
-            List<StoredValue> copies = new ArrayList<>();
-            for (NodeRows node : rows.nodes()) {
-                if (!shards.containsKey(key) || shards.get(key).contains(node.shard())) {
-                    copies.add(new StoredValue(
-                            node.toString(),
-                            node.values().getOrDefault(key, Optional.empty()).orElse(null)));
-                }
-            }
-            stored.put(key, copies);
-        }
-        return stored;
+    static List<StoredValue> stored(FinalRows rows, String key) {
+        List<String> shards = rows.nodes().stream()
+                .filter(node -> node.values().containsKey(key))
+                .map(NodeRows::shard)
+                .toList();
+        return rows.nodes().stream()
+                .filter(node -> shards.isEmpty() || shards.contains(node.shard()))
+                .map(node -> new StoredValue(
+                        node.toString(),
+                        node.values().getOrDefault(key, Optional.empty()).orElse(null)))
+                .toList();
     }
 }

@@ -1,7 +1,10 @@
 package io.throughline.torture;
 
+import io.throughline.torture.check.Wording;
 import io.throughline.torture.clients.Answer;
 import io.throughline.torture.clients.TortureClient;
+import io.throughline.torture.history.Call;
+import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
@@ -16,23 +19,44 @@ final class Recorder {
     private final List<Operation> operations = new ArrayList<>();
     private final BitSet direct = new BitSet();
     private final Map<String, Integer> failures = new TreeMap<>();
+    private final Map<String, String> firstErrors = new TreeMap<>();
 
-    synchronized Operation record(TortureClient client, String key, Answer answer) {
-        Operation operation = new Operation(
-                operations.size(),
-                client.number(),
-                client.kind(),
-                key,
-                answer.action(),
-                answer.invoked(),
-                answer.completed(),
-                answer.outcome());
-        operations.add(operation);
-        direct.set(operation.id(), answer.direct());
+    /** Returns one operation for each key of the call. */
+    synchronized List<Operation> record(TortureClient client, Call call, Answer answer) {
+        int first = operations.size();
+        answer.actions()
+                .forEach((key, action) -> operations.add(new Operation(
+                        operations.size(),
+                        client.number(),
+                        client.kind(),
+                        call,
+                        key.intern(), // a long run has millions of operations
+                        action,
+                        answer.invoked(),
+                        answer.completed(),
+                        answer.outcome())));
+        direct.set(first, operations.size(), answer.direct());
+        List<Operation> recorded = List.copyOf(operations.subList(first, operations.size()));
         if (answer.outcome() != Outcome.OK) {
-            failures.merge(code(answer.error()), 1, Integer::sum);
+            noteFailure(recorded.get(0), answer.error());
         }
-        return operation;
+        return recorded;
+    }
+
+    private void noteFailure(Operation operation, String error) {
+        failures.merge(code(error), 1, Integer::sum);
+        boolean expected = operation.kind() == ClientKind.STRATEGY && error.startsWith("REFUSED ");
+        if (!expected) {
+            firstErrors.computeIfAbsent(
+                    code(error),
+                    code -> "operation %d on key %s (%s): %s"
+                            .formatted(operation.id(), operation.key(), Wording.of(operation), error));
+        }
+    }
+
+    /** The first failure of each kind, without the refusals that a client with a partitioning strategy has to expect. */
+    synchronized List<String> firstErrors() {
+        return List.copyOf(firstErrors.values());
     }
 
     private static String code(String error) {

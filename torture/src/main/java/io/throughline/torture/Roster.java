@@ -4,6 +4,8 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.client.config.YamlClientConfigBuilder;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.partition.strategy.StringPartitioningStrategy;
+import com.hazelcast.spi.properties.ClusterProperty;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.ResilientGrid;
 import io.throughline.torture.clients.Children;
@@ -37,25 +39,27 @@ final class Roster {
 
     Seat open(ClientKind kind) {
         return switch (kind) {
-            case PLAIN -> plain();
+            case PLAIN -> plain(kind, config());
+            case STRATEGY ->
+                plain(
+                        kind,
+                        config().setProperty(
+                                        ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName(),
+                                        StringPartitioningStrategy.class.getName()));
             case RESILIENT -> resilient();
             case EMBEDDED -> children.embedded(grid, MAP, numbers::incrementAndGet, clock);
             case PYTHON -> children.python(grid, MAP, numbers::incrementAndGet, clock);
         };
     }
 
-    private Seat plain() {
-        HazelcastInstance client = connect();
-        return Seat.of(new LocalClient(
-                numbers.incrementAndGet(),
-                ClientKind.PLAIN,
-                new MapCalls(client.getMap(MAP)),
-                clock,
-                client::shutdown));
+    private Seat plain(ClientKind kind, ClientConfig config) {
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
+        return Seat.of(
+                new LocalClient(numbers.incrementAndGet(), kind, new MapCalls(client, MAP), clock, client::shutdown));
     }
 
     private Seat resilient() {
-        HazelcastInstance client = connect();
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(config());
         ResilientGrid resilient =
                 ResilientGrid.open(client, grid.local().directory().throughlineYaml(), new SimpleMeterRegistry());
         return Seat.of(new LocalClient(
@@ -65,14 +69,14 @@ final class Roster {
                 }));
     }
 
-    private HazelcastInstance connect() {
+    private ClientConfig config() {
         try {
             ClientConfig config = new YamlClientConfigBuilder(grid.clientYaml().toString()).build();
             // The clients share this JVM's cores with the nemesis: an operation that waits longer has no answer.
             config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
             config.setProperty("hazelcast.logging.type", "none");
             config.getMetricsConfig().setEnabled(false);
-            return HazelcastClient.newHazelcastClient(config);
+            return config;
         } catch (FileNotFoundException e) {
             throw new UncheckedIOException("the grid has no client configuration", e);
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.torture.history.Operation;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +33,10 @@ record RunFolder(Path path) {
     }
 
     void keep(List<Operation> operations) {
-        try {
-            Files.write(
-                    path.resolve("operations.txt"),
-                    operations.stream().map(Operation::toString).toList());
+        try (BufferedWriter file = Files.newBufferedWriter(path.resolve("operations.txt"))) {
+            for (Operation operation : operations) {
+                file.write(operation + "\n");
+            }
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "The operations can't be kept: " + e, e);
         }

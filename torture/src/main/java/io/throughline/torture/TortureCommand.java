@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             "  ./grid torture                                    a minute, every fault that this machine allows",
             "  ./grid torture --seconds 1800 --html report.html",
             "  ./grid torture --faults stall-member,kill-primary --clients resilient,python --seed 7",
+            "  ./grid torture --faults none --seconds 20         no faults, and keys that expire after a second",
             "",
             "Exit code 0: nothing found. 1: a promise was broken; the grid's folder is kept. 6: not enough could be checked."
         })

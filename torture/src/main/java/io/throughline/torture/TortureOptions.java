@@ -26,7 +26,13 @@ public final class TortureOptions {
             "java", ClientKind.PLAIN,
             "resilient", ClientKind.RESILIENT,
             "embedded", ClientKind.EMBEDDED,
-            "python", ClientKind.PYTHON));
+            "python", ClientKind.PYTHON,
+            "strategy", ClientKind.STRATEGY));
+
+    private static final List<String> NO_FAULTS = List.of("none");
+
+    /** Members refuse to start with a longer time to live, unless other settings grow with it. */
+    private static final int SHIPPED_TTL_SECONDS = 5;
 
     @Option(
             names = "--seconds",
@@ -42,9 +48,23 @@ public final class TortureOptions {
             names = "--faults",
             paramLabel = "NAMES",
             split = ",",
-            description = "Which faults, as kill-member,stall-primary; --list-faults tells what each does. Default: all"
-                    + " that this machine allows")
+            description =
+                    "Which faults, as kill-member,stall-primary, or none; --list-faults tells what each does. Default:"
+                            + " all that this machine allows")
     private @Nullable List<String> faults;
+
+    @Option(
+            names = "--ttl",
+            paramLabel = "SECONDS",
+            description = "The time to live of the map, 1 to 5. Default: 5, and 1 with --faults none")
+    private @Nullable Integer ttl;
+
+    @Option(
+            names = "--pause",
+            paramLabel = "MILLIS",
+            defaultValue = "40",
+            description = "How long each thread of a client pauses between its turns, on average. Default: 40")
+    private int pause = 40;
 
     @Option(
             names = "--clients",
@@ -52,8 +72,8 @@ public final class TortureOptions {
             split = ",",
             description =
                     "Which clients, one of each name: java (the stock client), resilient, embedded (a member in an"
-                            + " application), python. Default: java,java,resilient,resilient,embedded, and python where it is"
-                            + " there")
+                            + " application), python, strategy (a stock client with a partitioning strategy). Default:"
+                            + " java,java,resilient,resilient,embedded, strategy for the routed keys, and python where it is there")
     private @Nullable List<String> clients;
 
     @Option(
@@ -87,13 +107,25 @@ public final class TortureOptions {
         if (seconds < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--seconds is 1 or more");
         }
+        if (pause < 1) {
+            throw new CommandFailed(ExitCode.USAGE, "--pause is " + pause + " and must be 1 or more milliseconds");
+        }
         List<FaultName> possible = faults(say);
-        List<ClientKind> there = clients(say);
-        List<Workload> used = keys(there);
+        if (once && possible.isEmpty()) {
+            throw new CommandFailed(ExitCode.USAGE, "--once needs a fault; with --faults none, use --seconds alone");
+        }
+        Duration timeToLive = ttl(possible);
+        List<Workload> used = keys == null
+                ? List.of(Workload.values())
+                : keys.stream().map(TortureOptions::named).toList();
+        List<ClientKind> there = clients(used, say);
+        refuseIdle(there, used);
         return new TorturePlan(
                 Duration.ofSeconds(seconds),
                 once,
                 possible,
+                timeToLive,
+                Duration.ofMillis(pause),
                 there,
                 used,
                 seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed,
@@ -101,7 +133,21 @@ public final class TortureOptions {
                 python);
     }
 
+    private Duration ttl(List<FaultName> possible) {
+        if (ttl == null) {
+            return Duration.ofSeconds(possible.isEmpty() ? 1 : SHIPPED_TTL_SECONDS);
+        }
+        if (ttl < 1 || ttl > SHIPPED_TTL_SECONDS) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--ttl is " + ttl + " and must be 1 to " + SHIPPED_TTL_SECONDS + " seconds");
+        }
+        return Duration.ofSeconds(ttl);
+    }
+
     private List<FaultName> faults(Consumer<String> say) {
+        if (NO_FAULTS.equals(faults)) {
+            return List.of();
+        }
         if (faults != null) {
             return faults.stream().map(TortureOptions::wanted).toList();
         }
@@ -127,12 +173,15 @@ public final class TortureOptions {
         }
     }
 
-    private List<ClientKind> clients(Consumer<String> say) {
+    private List<ClientKind> clients(List<Workload> used, Consumer<String> say) {
         if (clients != null) {
             return clients.stream().map(name -> kind(name)).toList();
         }
         List<ClientKind> all = new ArrayList<>(List.of(
                 ClientKind.PLAIN, ClientKind.PLAIN, ClientKind.RESILIENT, ClientKind.RESILIENT, ClientKind.EMBEDDED));
+        if (used.contains(Workload.ROUTED)) {
+            all.add(ClientKind.STRATEGY);
+        }
         if (Children.canRun(python)) {
             all.add(ClientKind.PYTHON);
         } else {
@@ -141,10 +190,7 @@ public final class TortureOptions {
         return all;
     }
 
-    private List<Workload> keys(List<ClientKind> there) {
-        List<Workload> used = keys == null
-                ? List.of(Workload.values())
-                : keys.stream().map(TortureOptions::named).toList();
+    private void refuseIdle(List<ClientKind> there, List<Workload> used) {
         there.stream()
                 .filter(kind -> Workload.of(kind).stream().noneMatch(used::contains))
                 .findFirst()
@@ -153,7 +199,6 @@ public final class TortureOptions {
                             ExitCode.USAGE,
                             "--keys: " + idle.name().toLowerCase(Locale.ROOT) + " clients use none of " + keys);
                 });
-        return used;
     }
 
     private static Workload named(String name) {

@@ -13,6 +13,9 @@ import java.util.List;
  *
  * @param length for how long clients work and faults come; waiting until all is well again, and the checks, come after
  * @param once whether it ends as soon as each fault has been
+ * @param faults empty for a run without faults
+ * @param ttl the time to live of the map
+ * @param pause of each thread between two turns, on average
  * @param keys which kinds of them
  * @param seed of the schedule of faults and of what clients choose
  * @param folder of the grid and of everything else that the run makes
@@ -22,6 +25,8 @@ record TorturePlan(
         Duration length,
         boolean once,
         List<FaultName> faults,
+        Duration ttl,
+        Duration pause,
         List<ClientKind> clients,
         List<Workload> keys,
         long seed,
@@ -34,9 +39,9 @@ record TorturePlan(
         keys = List.copyOf(keys);
     }
 
-    /** In which this kind of client takes part. */
-    List<Workload> workloads(ClientKind kind) {
-        return Workload.of(kind).stream().filter(keys::contains).toList();
+    /** What each thread of this kind of client does. */
+    Worker.Job job(ClientKind kind) {
+        return new Worker.Job(Workload.of(kind).stream().filter(keys::contains).toList(), ttl, pause, faults.isEmpty());
     }
 
     /** By the seed. */
@@ -50,6 +55,7 @@ record TorturePlan(
                 faults.contains(FaultName.CUT_NETWORK) || faults.contains(FaultName.CUT_LINK),
                 faults.contains(FaultName.FILL_DISK),
                 faults.contains(FaultName.CLOCK),
-                readFrom());
+                readFrom(),
+                ttl);
     }
 }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -68,19 +69,18 @@ final class TortureRun {
             openClients(grid, clock);
             awaitWell(grid); // partitions move while the member within an application joins
             crew.start();
-            Nemesis nemesis = new Nemesis(
-                    new Schedule(plan.seed(), plan.faults()),
-                    plan.once() ? plan.faults().size() : Integer.MAX_VALUE,
-                    Faults.of(grid, plan.faults(), Roster.MAP, clock::now),
-                    grid::ailments,
-                    RECOVERY,
-                    clock::now,
-                    line -> say.accept(seconds(clock) + line));
-            work(clock, nemesis);
-            say.accept("No more faults; waiting until the grid is well …");
-            List<String> ailments = awaitWell(grid);
-            TimeUnit.SECONDS.sleep(
-                    AFTERWARDS_SECONDS); // what clients do on a grid that is well again is checked as well
+            Optional<Nemesis> nemesis = nemesis(grid, clock);
+            List<String> ailments;
+            if (nemesis.isPresent()) {
+                workUnderFaults(clock, nemesis.get());
+                say.accept("No more faults; waiting until the grid is well …");
+                ailments = awaitWell(grid);
+                // What clients do on a grid that is well again is checked as well.
+                TimeUnit.SECONDS.sleep(AFTERWARDS_SECONDS);
+            } else {
+                work(clock, () -> true);
+                ailments = awaitWell(grid);
+            }
             List<String> unanswered = endClients();
             say.accept("Reading the rows of every node …");
             FinalRows rows = FinalRows.read(grid.config(), "kv.entries", PATIENCE);
@@ -88,14 +88,30 @@ final class TortureRun {
                     recorder.operations(),
                     recorder.direct(),
                     recorder.failures(),
-                    nemesis.events(),
-                    nemesis.unrest(),
+                    nemesis.map(Nemesis::events).orElse(List.of()),
+                    nemesis.map(Nemesis::unrest).orElse(List.of()),
                     rows,
                     ailments,
-                    unanswered);
+                    unanswered,
+                    nemesis.isPresent() ? List.of() : recorder.firstErrors());
         } finally {
             endClients();
         }
+    }
+
+    /** Empty in a run without faults. */
+    private Optional<Nemesis> nemesis(TortureGrid grid, RunClock clock) {
+        if (plan.faults().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Nemesis(
+                new Schedule(plan.seed(), plan.faults()),
+                plan.once() ? plan.faults().size() : Integer.MAX_VALUE,
+                Faults.of(grid, plan.faults(), Roster.MAP, clock::now),
+                grid::ailments,
+                RECOVERY,
+                clock::now,
+                line -> say.accept(seconds(clock) + line)));
     }
 
     private static String seconds(RunClock clock) {
@@ -113,7 +129,7 @@ final class TortureRun {
             List<Worker> workers = new ArrayList<>();
             for (int thread = 0; thread < Worker.THREADS; thread++) {
                 long seed = plan.seed() * 1_000 + number * 10L + thread;
-                workers.add(new Worker(seat, plan.workloads(kind), thread, seed, recorder, clock, ended));
+                workers.add(new Worker(seat, plan.job(kind), thread, seed, recorder, clock, ended));
             }
             crew.add(kind.name(), seat, workers);
         }
@@ -125,20 +141,24 @@ final class TortureRun {
         return crew.end();
     }
 
-    private void work(RunClock clock, Nemesis nemesis) throws InterruptedException {
+    private void workUnderFaults(RunClock clock, Nemesis nemesis) throws InterruptedException {
         Thread faults = new Thread(() -> run(nemesis), "nemesis");
         faults.start();
+        work(clock, faults::isAlive);
+        nemesis.stop();
+        faults.join();
+    }
+
+    private void work(RunClock clock, BooleanSupplier goesOn) throws InterruptedException {
         long deadline = System.nanoTime() + plan.length().toNanos();
         long next = System.nanoTime();
-        while (System.nanoTime() - deadline < 0 && !stopped.getAsBoolean() && faults.isAlive()) {
+        while (System.nanoTime() - deadline < 0 && !stopped.getAsBoolean() && goesOn.getAsBoolean()) {
             if (System.nanoTime() - next > 0) {
                 next += TimeUnit.SECONDS.toNanos(SAY_EVERY_SECONDS);
                 say.accept(seconds(clock) + recorder.count() + " operations");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
-        nemesis.stop();
-        faults.join();
     }
 
     private void run(Nemesis nemesis) {

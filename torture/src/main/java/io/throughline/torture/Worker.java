@@ -4,29 +4,45 @@ import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.Request;
+import io.throughline.torture.workload.Hands;
 import io.throughline.torture.workload.Workload;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One thread of one client: takes turns at keys that are no other thread's of this client, as a client runs one operation at
- * a time on a key.
+ * One thread of one client. It takes turns at keys that no other thread of this client uses, because a resilient client runs one
+ * operation at a time on a key. Only the groups of keys, which plain clients use, are shared by all threads.
  */
 final class Worker implements Runnable {
 
     /** Of each client. A stalled member holds up those threads of a plain client that have met it. */
     static final int THREADS = 4;
 
-    private static final double THINK_MILLIS = 40;
     private static final long NOBODY_MILLIS = 200;
+    private static final int READ_BACKUPS_EVERY = 4;
+
+    /**
+     * What the thread does.
+     *
+     * @param workloads at least one
+     * @param ttl the map's time to live
+     * @param pause between two turns, on average
+     * @param readsBackups whether it compares backups with the history, which is sound only while no fault strikes
+     */
+    record Job(List<Workload> workloads, Duration ttl, Duration pause, boolean readsBackups) {}
 
     private final Seat seat;
     private final int thread;
-    private final List<Workload> workloads;
+    private final Job job;
     private final Recorder recorder;
     private final RunClock clock;
     private final CountDownLatch stopped;
@@ -34,21 +50,11 @@ final class Worker implements Runnable {
     private int writes;
     private volatile String asked = "";
 
-    /**
-     * @param workloads at least one
-     * @param thread below {@link #THREADS}
-     */
-    Worker(
-            Seat seat,
-            List<Workload> workloads,
-            int thread,
-            long seed,
-            Recorder recorder,
-            RunClock clock,
-            CountDownLatch stopped) {
+    /** @param thread below {@link #THREADS} */
+    Worker(Seat seat, Job job, int thread, long seed, Recorder recorder, RunClock clock, CountDownLatch stopped) {
         this.seat = seat;
         this.thread = thread;
-        this.workloads = workloads;
+        this.job = job;
         this.recorder = recorder;
         this.clock = clock;
         this.stopped = stopped;
@@ -70,20 +76,33 @@ final class Worker implements Runnable {
             return NOBODY_MILLIS;
         }
         turn(client.get());
-        return (long) (-Math.log(1 - random.nextDouble()) * THINK_MILLIS);
+        return (long) (-Math.log(1 - random.nextDouble()) * job.pause().toMillis());
     }
 
     private void turn(TortureClient client) {
-        Workload workload = workloads.get(random.nextInt(workloads.size()));
+        Workload workload = job.workloads().get(random.nextInt(job.workloads().size()));
         int slot = random.nextInt(Workload.SLOTS / THREADS) * THREADS + thread;
-        String key = workload.key(slot, clock.now(), random, () -> fresh(client));
-        workload.turn((name, action) -> perform(client, name, action), key, random, () -> fresh(client));
+        String key = workload.key(slot, clock.now(), job.ttl(), random, () -> fresh(client));
+        Hands hands = request -> {
+            List<Operation> done = perform(client, request);
+            if (job.readsBackups() && workload.isGrouped() && random.nextInt(READ_BACKUPS_EVERY) == 0) {
+                readBackups(client, request);
+            }
+            return done;
+        };
+        workload.turn(hands, key, random, () -> fresh(client));
         asked = "";
     }
 
-    private Operation perform(TortureClient client, String key, Action action) {
-        asked = action + " of " + key + " by client " + client.number();
-        return recorder.record(client, key, client.perform(key, action));
+    private void readBackups(TortureClient client, Request after) {
+        Map<String, Action> reads = new HashMap<>();
+        after.actions().keySet().forEach(key -> reads.put(key, new Action.Get(null)));
+        perform(client, new Request(Call.READ_BACKUP, reads));
+    }
+
+    private List<Operation> perform(TortureClient client, Request request) {
+        asked = request.call() + " " + request.actions() + " by client " + client.number();
+        return recorder.record(client, request.call(), client.perform(request));
     }
 
     /** What it waits for; empty where it waits for nothing. */

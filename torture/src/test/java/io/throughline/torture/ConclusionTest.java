@@ -14,9 +14,13 @@ import org.junit.jupiter.api.Test;
 final class ConclusionTest {
 
     private static Conclusion of(List<String> ailments, List<String> unanswered) {
+        return of(ailments, unanswered, List.of());
+    }
+
+    private static Conclusion of(List<String> ailments, List<String> unanswered, List<String> errors) {
         FinalRows rows = new FinalRows(List.of(), List.of());
-        Evidence evidence =
-                new Evidence(List.of(), new BitSet(), Map.of(), List.of(), List.of(), rows, ailments, unanswered);
+        Evidence evidence = new Evidence(
+                List.of(), new BitSet(), Map.of(), List.of(), List.of(), rows, ailments, unanswered, errors);
         return new Conclusion(
                 TortureResult.of(1, List.of(), List.of(), Judgement.of(evidence)), evidence, Path.of("kept"));
     }
@@ -28,6 +32,14 @@ final class ConclusionTest {
         assertThat(conclusion.exitCode()).isEqualTo(ExitCode.NO);
         assertThat(conclusion.remarks()).contains("Never answered: get of claim-1 by client 3");
         assertThat(conclusion.json().path("unanswered").path(0).asText()).isEqualTo("get of claim-1 by client 3");
+    }
+
+    @Test
+    void an_error_in_a_run_without_faults_is_a_broken_promise() {
+        Conclusion conclusion = of(List.of(), List.of(), List.of("couldn't obtain lock"));
+
+        assertThat(conclusion.exitCode()).isEqualTo(ExitCode.NO);
+        assertThat(conclusion.remarks()).contains("Failed although no fault struck: couldn't obtain lock");
     }
 
     @Test

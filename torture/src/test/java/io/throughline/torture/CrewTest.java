@@ -7,9 +7,9 @@ import io.throughline.torture.clients.Answer;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
 import io.throughline.torture.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 final class CrewTest {
 
     private static final RunClock CLOCK = RunClock.begin();
+    private static final Worker.Job JOB =
+            new Worker.Job(List.of(Workload.ONCE), Duration.ofSeconds(5), Duration.ofMillis(40), false);
 
     private final Recorder recorder = new Recorder();
     private final CountDownLatch stop = new CountDownLatch(1);
@@ -47,12 +49,12 @@ final class CrewTest {
         }
 
         @Override
-        public Answer perform(String key, Action action) {
+        public Answer perform(Request request) {
             long invoked = CLOCK.now();
             asked.countDown();
             return answered
-                    ? new Answer(action, invoked, CLOCK.now(), Outcome.OK, false, "")
-                    : new Answer(action, invoked, afterClose(), Outcome.UNKNOWN, false, "closed");
+                    ? new Answer(request.actions(), invoked, CLOCK.now(), Outcome.OK, false, "")
+                    : new Answer(request.actions(), invoked, afterClose(), Outcome.UNKNOWN, false, "closed");
         }
 
         private long afterClose() {
@@ -74,7 +76,7 @@ final class CrewTest {
         Crew crew = new Crew(Duration.ofMillis(300));
         for (Client client : clients) {
             Seat seat = Seat.of(client);
-            crew.add("c", seat, List.of(new Worker(seat, List.of(Workload.ONCE), 0, 1, recorder, CLOCK, stop)));
+            crew.add("c", seat, List.of(new Worker(seat, JOB, 0, 1, recorder, CLOCK, stop)));
         }
         crew.start();
         for (Client client : clients) {
@@ -88,7 +90,7 @@ final class CrewTest {
         Crew crew = crew(new Client(1, true), new Client(7, false));
         stop.countDown();
 
-        assertThat(crew.end()).singleElement().asString().startsWith("Put").endsWith(" by client 7");
+        assertThat(crew.end()).singleElement().asString().contains("Put").endsWith(" by client 7");
 
         assertThat(recorder.operations())
                 .filteredOn(operation -> operation.outcome() == Outcome.UNKNOWN)

@@ -37,8 +37,8 @@ final class JudgementTest {
     }
 
     private static CheckResult judged(List<Operation> operations, List<Nemesis.Unrest> unrest, FinalRows rows) {
-        return Judgement.of(
-                new Evidence(operations, new BitSet(), Map.of(), List.of(), unrest, rows, List.of(), List.of()));
+        return Judgement.of(new Evidence(
+                operations, new BitSet(), Map.of(), List.of(), unrest, rows, List.of(), List.of(), List.of()));
     }
 
     @Test
@@ -48,7 +48,7 @@ final class JudgementTest {
                 node("shard-1", "b", Map.of()),
                 node("shard-2", "a", Map.of("other", Optional.of("w"))));
 
-        assertThat(Judgement.stored(rows, List.of("k")).get("k"))
+        assertThat(Judgement.stored(rows, "k"))
                 .containsExactly(new StoredValue("shard-1 primary a", "v"), new StoredValue("shard-1 standby b", null));
     }
 
@@ -56,15 +56,14 @@ final class JudgementTest {
     void a_tombstone_is_a_row_without_a_value() {
         FinalRows rows = rows(node("shard-1", "a", Map.of("k", Optional.empty())), node("shard-2", "a", Map.of()));
 
-        assertThat(Judgement.stored(rows, List.of("k")).get("k"))
-                .containsExactly(new StoredValue("shard-1 primary a", null));
+        assertThat(Judgement.stored(rows, "k")).containsExactly(new StoredValue("shard-1 primary a", null));
     }
 
     @Test
     void a_key_without_a_row_is_absent_everywhere() {
         FinalRows rows = rows(node("shard-1", "a", Map.of()), node("shard-2", "a", Map.of()));
 
-        assertThat(Judgement.stored(rows, List.of("k")).get("k"))
+        assertThat(Judgement.stored(rows, "k"))
                 .hasSize(2)
                 .allSatisfy(copy -> assertThat(copy.value()).isNull());
     }

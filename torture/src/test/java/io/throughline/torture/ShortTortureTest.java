@@ -46,6 +46,7 @@ final class ShortTortureTest {
                         "--seconds=600",
                         "--seed=" + SEED,
                         "--clients=java,java,resilient,resilient,embedded",
+                        "--keys=reg,list,count,claim,reg-direct,list-direct,mixed,once",
                         "--faults=" + String.join(",", faults),
                         "--html=" + page,
                         "--json");

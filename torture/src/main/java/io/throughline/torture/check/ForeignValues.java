@@ -49,6 +49,9 @@ final class ForeignValues {
         if (action instanceof Action.Put put) {
             return State.of(put.value()).equals(state);
         }
+        if (action instanceof Action.Swap swap) {
+            return State.of(swap.value()).equals(state);
+        }
         return action instanceof Action.ReplaceIfSame replace
                 && State.of(replace.value()).equals(state);
     }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -35,10 +36,15 @@ public final class HistoryChecker {
      * @param stored what each copy holds of a key at the end, the primary's first; a key that is missing is not checked for it
      */
     public CheckResult check(Collection<Operation> history, Map<String, List<StoredValue>> stored) {
+        return check(history, key -> stored.getOrDefault(key, List.of()));
+    }
+
+    /** The same, but asks for the copies of one key at a time, because those of a long run would fill the heap. */
+    public CheckResult check(Collection<Operation> history, Function<String, List<StoredValue>> stored) {
         Map<String, List<Operation>> ofKey =
                 history.stream().collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
         return summed(ofKey.entrySet().stream()
-                .map(each -> check(each.getKey(), each.getValue(), stored.getOrDefault(each.getKey(), List.of())))
+                .map(each -> check(each.getKey(), each.getValue(), stored.apply(each.getKey())))
                 .toList());
     }
 

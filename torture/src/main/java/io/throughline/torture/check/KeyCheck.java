@@ -1,9 +1,11 @@
 package io.throughline.torture.check;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** All checks of one key. The search is asked last: what a simpler check can name, a person understands better. */
@@ -59,7 +61,11 @@ final class KeyCheck {
     }
 
     private void durable() {
+        Set<State> searched = new HashSet<>();
         for (StoredValue copy : stored) {
+            if (!searched.add(State.of(copy.value()))) {
+                continue;
+            }
             Verdict verdict = Durability.search(history, copy, bound).verdict();
             decided &= verdict != Verdict.NOT_DECIDED;
             if (verdict == Verdict.VIOLATED) {

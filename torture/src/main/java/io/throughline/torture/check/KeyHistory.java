@@ -61,7 +61,7 @@ final class KeyHistory {
                         seenBy(each.operation()).orElseThrow()));
     }
 
-    /** Whatever was seen for certain: by reads, and by conditions that held. */
+    /** Whatever was seen for certain: by reads and swaps, and by conditions that held. */
     Stream<Sight> sights() {
         return obligations.stream()
                 .map(Obligation::operation)
@@ -75,6 +75,9 @@ final class KeyHistory {
         }
         if (operation.action() instanceof Action.Get get) {
             return Optional.of(State.of(get.seen()));
+        }
+        if (operation.action() instanceof Action.Swap swap) {
+            return Optional.of(State.of(swap.seen()));
         }
         boolean held = operation.action() instanceof Action.ReplaceIfSame replace && replace.replaced();
         return held ? Optional.of(State.of(expected(operation.action()))) : Optional.empty();

@@ -51,6 +51,10 @@ final class Moments {
                 replace(replace);
             } else if (action instanceof Action.Increment increment) {
                 increment(increment);
+            } else if (action instanceof Action.Swap swap) {
+                swap(swap);
+            } else if (action instanceof Action.Unreported unreported) {
+                unreported(unreported.asked());
             }
         }
         return steps;
@@ -86,6 +90,37 @@ final class Moments {
             add(operation.invoked(), true, new Adds(increment.result()), List.of());
         }
         again(decidesBehind ? new WritesSomeNumber() : new AddsUnseen());
+    }
+
+    /**
+     * While a partition moves, a lock can be lost, and a second run can find what the first has written. Then the read and the write
+     * are two moments in either order.
+     */
+    private void swap(Action.Swap swap) {
+        State value = State.of(swap.value());
+        if (unknown) {
+            write(new Writes(value));
+        } else if (mayRunTwice || decidesBehind) {
+            readStep(new Reads(State.of(swap.seen())));
+            write(new Writes(value));
+        } else {
+            write(new Replaces(State.of(swap.seen()), value));
+        }
+    }
+
+    /**
+     * {@code removeAll} never says which keys it found. {@code executeOnEntries} does, but only of its last run: an earlier owner may
+     * have written a key that the next one doesn't have in memory.
+     */
+    private void unreported(Action asked) {
+        if (asked instanceof Action.Remove) {
+            add(operation.invoked(), false, new Writes(State.ABSENT), List.of());
+            again(new Writes(State.ABSENT));
+        } else if (asked instanceof Action.Swap swap) {
+            again(new Writes(State.of(swap.value())));
+        } else if (asked instanceof Action.Increment) {
+            again(decidesBehind ? new WritesSomeNumber() : new AddsUnseen());
+        }
     }
 
     private Step readStep(Effect effect) {

@@ -1,6 +1,7 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
@@ -55,9 +56,11 @@ final class Obligations {
     private boolean isBehind(Operation operation) {
         boolean blind = operation.action() instanceof Action.Put || operation.action() instanceof Action.Remove;
         boolean decidedByTheShard = DirectWrites.isResilient(operation) && !(operation.action() instanceof Action.Get);
+        // A write reaches the backups after the owner shows it, and before it is acknowledged.
+        boolean ofBackup = operation.call() == Call.READ_BACKUP;
         return !blind
                 && !decidedByTheShard
-                && (circumstances.cutOff().test(operation) || direct.leaveBehind(operation));
+                && (ofBackup || circumstances.cutOff().test(operation) || direct.leaveBehind(operation));
     }
 
     private CacheWrites cacheWrites() {
@@ -75,7 +78,7 @@ final class Obligations {
         List<Step> steps = obligation.steps().stream()
                 .map(step -> step.from() < operation.invoked() ? after(step, operation, cacheWrites) : step)
                 .toList();
-        if (operation.outcome() == Outcome.OK && !steps.isEmpty()) {
+        if (operation.outcome() == Outcome.OK && steps.stream().anyMatch(Step::mandatory)) {
             lastOfClient.put(operation.client(), lastMandatory(steps).id());
         }
         return new Obligation(operation, steps);

@@ -14,7 +14,8 @@ public final class Wording {
 
     /** What was asked for and what came of it, such as {@code get → "a"}. */
     public static String of(Operation operation) {
-        return asked(operation.action()) + answer(operation);
+        String call = operation.call().text();
+        return (call.isEmpty() ? "" : call + ": ") + asked(operation.action()) + answer(operation);
     }
 
     /** In quotation marks and shortened in the middle where it is long; a value that isn't there is {@code nothing}. */
@@ -47,6 +48,15 @@ public final class Wording {
         if (action instanceof Action.ReplaceIfSame replace) {
             return "replace " + value(replace.expected()) + " by " + value(replace.value());
         }
+        if (action instanceof Action.Swap swap) {
+            return "swap in " + value(swap.value());
+        }
+        if (action instanceof Action.Keep) {
+            return "no change";
+        }
+        if (action instanceof Action.Unreported unreported) {
+            return asked(unreported.asked()) + " if in memory";
+        }
         return action instanceof Action.Increment ? "increment" : "get";
     }
 
@@ -56,6 +66,9 @@ public final class Wording {
         }
         if (operation.action() instanceof Action.Get get) {
             return " → " + value(get.seen());
+        }
+        if (operation.action() instanceof Action.Swap swap) {
+            return " → " + value(swap.seen());
         }
         if (operation.action() instanceof Action.ReplaceIfSame replace) {
             return replace.replaced() ? " → done" : " → it was another";

@@ -2,14 +2,16 @@ package io.throughline.torture.clients;
 
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Outcome;
+import java.util.Map;
 
 /**
- * What became of one operation.
+ * What became of one call.
  *
- * @param action as it was asked for, with what was seen where the outcome is OK
+ * @param actions by key, as they were asked for, with what was seen where the outcome is OK
  * @param invoked as {@link io.throughline.torture.history.Operation#invoked}
  * @param completed likewise
  * @param direct whether it was done by the shard itself, or may have been
  * @param error what the client was told, empty where all went well
  */
-public record Answer(Action action, long invoked, long completed, Outcome outcome, boolean direct, String error) {}
+public record Answer(
+        Map<String, Action> actions, long invoked, long completed, Outcome outcome, boolean direct, String error) {}

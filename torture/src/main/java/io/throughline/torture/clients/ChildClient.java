@@ -1,8 +1,8 @@
 package io.throughline.torture.clients;
 
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client in a process of its own, which does what it reads from its standard input and tells its outcome on its standard
@@ -22,7 +21,7 @@ final class ChildClient implements TortureClient {
 
     private static final int END_SECONDS = 30;
 
-    private record Pending(Action asked, long sent, CompletableFuture<Answer> answer) {}
+    private record Pending(Request asked, long sent, CompletableFuture<Answer> answer) {}
 
     private final int number;
     private final ClientKind kind;
@@ -68,7 +67,7 @@ final class ChildClient implements TortureClient {
         try (BufferedReader answers = process.inputReader()) {
             ready.complete(answers.readLine() != null);
             for (String line = answers.readLine(); line != null; line = answers.readLine()) {
-                Wire.Response response = Wire.response(line, this::asked);
+                Wire.Response response = Wire.response(line);
                 Pending done = pending.remove(response.id());
                 if (done != null) {
                     done.answer().complete(response.answer());
@@ -81,19 +80,15 @@ final class ChildClient implements TortureClient {
         }
     }
 
-    private @Nullable Action asked(long id) {
-        Pending asked = pending.get(id);
-        return asked == null ? null : asked.asked();
-    }
-
     private void end() {
         ended = true;
         ready.complete(false);
         pending.forEach((id, lost) -> lost.answer().complete(unknown(lost.asked(), lost.sent())));
     }
 
-    private Answer unknown(Action asked, long sent) {
-        return new Answer(asked, sent, clock.now(), Outcome.UNKNOWN, true, "UNKNOWN: the client's process ended");
+    private Answer unknown(Request asked, long sent) {
+        return new Answer(
+                asked.actions(), sent, clock.now(), Outcome.UNKNOWN, true, "UNKNOWN: the client's process ended");
     }
 
     @Override
@@ -107,11 +102,11 @@ final class ChildClient implements TortureClient {
     }
 
     @Override
-    public Answer perform(String key, Action asked) {
+    public Answer perform(Request asked) {
         Pending request = new Pending(asked, clock.now(), new CompletableFuture<>());
         long id = ids.incrementAndGet();
         pending.put(id, request);
-        if (!send(Wire.request(new Wire.Request(id, key, asked))) || ended) {
+        if (!send(Wire.question(new Wire.Question(id, asked))) || ended) {
             request.answer().complete(unknown(asked, request.sent()));
         }
         try {

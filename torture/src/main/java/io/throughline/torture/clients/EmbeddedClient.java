@@ -36,7 +36,7 @@ public final class EmbeddedClient {
         HazelcastInstance member =
                 Throughline.open(folder.resolve("throughline.yaml")).join(config);
         TimedCalls calls =
-                new TimedCalls(new MapCalls(member.getMap(arguments[1])), new RunClock(Long.parseLong(arguments[3])));
+                new TimedCalls(new MapCalls(member, arguments[1]), new RunClock(Long.parseLong(arguments[3])));
         serve(member, calls, answers);
         if (!member.getLifecycleService().isRunning()) {
             System.exit(FENCED);
@@ -51,10 +51,10 @@ public final class EmbeddedClient {
         answers.println("{\"ready\": true}");
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-            Wire.Request request = Wire.request(line);
+            Wire.Question question = Wire.question(line);
             threads.execute(() -> {
-                Answer answer = calls.perform(request.key(), request.asked());
-                answers.println(Wire.response(new Wire.Response(request.id(), answer)));
+                Answer answer = calls.perform(question.request());
+                answers.println(Wire.response(new Wire.Response(question.id(), answer)));
                 if (!member.getLifecycleService().isRunning()) {
                     System.exit(FENCED);
                 }

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Adds one to a decimal number, where absent counts as 0. Members find this class on their class path, which is that of
  * {@code ./grid}.
  *
- * <p>Its backups take the owner's result over. Hazelcast's default, to run the processor on each backup again, would count
- * twice there: a backup that doesn't have the entry loads it, and finds what the owner has just stored.
+ * <p>It has a backup processor of its own, which sets the owner's result. {@link ActionProcessor} has the default one.
  */
 final class Increment implements EntryProcessor<String, String, Long> {
 
@@ -17,10 +16,13 @@ final class Increment implements EntryProcessor<String, String, Long> {
 
     private long counted;
 
+    static long after(@Nullable String number) {
+        return number == null ? 1 : Long.parseLong(number) + 1;
+    }
+
     @Override
     public Long process(Map.Entry<String, @Nullable String> entry) {
-        String before = entry.getValue();
-        counted = before == null ? 1 : Long.parseLong(before) + 1;
+        counted = after(entry.getValue());
         entry.setValue(Long.toString(counted));
         return counted;
     }

@@ -1,7 +1,7 @@
 package io.throughline.torture.clients;
 
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.Request;
 
 /** A client in this JVM. */
 public final class LocalClient implements TortureClient {
@@ -30,8 +30,8 @@ public final class LocalClient implements TortureClient {
     }
 
     @Override
-    public Answer perform(String key, Action asked) {
-        return calls.perform(key, asked);
+    public Answer perform(Request request) {
+        return calls.perform(request);
     }
 
     @Override

@@ -5,6 +5,8 @@ import io.throughline.client.Reading;
 import io.throughline.client.ResilientMap;
 import io.throughline.client.ServedBy;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Request;
+import java.util.Map;
 
 /** The resilient map. It has no entry processors. */
 public final class ResilientCalls implements GridCalls {
@@ -16,17 +18,20 @@ public final class ResilientCalls implements GridCalls {
     }
 
     @Override
-    public Done call(String key, Action asked) {
+    public Done call(Request request) {
+        String key = request.key();
+        Action asked = request.action();
         if (asked instanceof Action.Get) {
             Reading<String> reading = map.get(key);
-            return done(new Action.Get(reading.value()), reading.servedBy());
+            return done(key, new Action.Get(reading.value()), reading.servedBy());
         } else if (asked instanceof Action.Put put) {
-            return done(put, map.put(key, put.value()));
+            return done(key, put, map.put(key, put.value()));
         } else if (asked instanceof Action.Remove) {
-            return done(asked, map.remove(key));
+            return done(key, asked, map.remove(key));
         } else if (asked instanceof Action.ReplaceIfSame replace) {
             Decision<String> decision = decided(key, replace);
             return done(
+                    key,
                     new Action.ReplaceIfSame(replace.expected(), replace.value(), decision.applied()),
                     decision.servedBy());
         }
@@ -38,8 +43,8 @@ public final class ResilientCalls implements GridCalls {
         return expected == null ? map.putIfAbsent(key, replace.value()) : map.replace(key, expected, replace.value());
     }
 
-    private static Done done(Action action, ServedBy servedBy) {
-        return new Done(action, servedBy == ServedBy.SHARD);
+    private static Done done(String key, Action action, ServedBy servedBy) {
+        return new Done(Map.of(key, action), servedBy == ServedBy.SHARD);
     }
 
     @Override

@@ -1,26 +1,28 @@
 package io.throughline.torture.clients;
 
 import io.throughline.mapstore.internal.CodedMessage;
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
 import java.util.Optional;
 
-/** Puts times and outcomes to calls. A failure is refused only where the grid says so, else unknown. */
+/** Puts times and outcomes to calls. A failure is refused only where the grid says so of the whole call, else unknown. */
 record TimedCalls(GridCalls calls, RunClock clock) {
 
-    Answer perform(String key, Action asked) {
+    Answer perform(Request request) {
         long invoked = clock.now();
         try {
-            GridCalls.Done done = calls.call(key, asked);
-            return new Answer(done.action(), invoked, clock.now(), Outcome.OK, done.direct(), "");
+            GridCalls.Done done = calls.call(request);
+            return new Answer(done.actions(), invoked, clock.now(), Outcome.OK, done.direct(), "");
         } catch (RuntimeException e) {
             long completed = clock.now();
             Optional<CodedMessage> coded = CodedMessage.of(e);
+            boolean refused = request.call().isRefusedAsWhole()
+                    && coded.filter(CodedMessage::refused).isPresent();
             return new Answer(
-                    asked,
+                    request.actions(),
                     invoked,
                     completed,
-                    coded.filter(CodedMessage::refused).isPresent() ? Outcome.REFUSED : Outcome.UNKNOWN,
+                    refused ? Outcome.REFUSED : Outcome.UNKNOWN,
                     calls.mayGoDirectly(),
                     coded.map(message -> message.outcome() + ": " + message.story())
                             .orElseGet(() -> "UNKNOWN " + e.getClass().getSimpleName() + ": " + e.getMessage()));

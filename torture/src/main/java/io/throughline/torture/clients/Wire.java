@@ -5,17 +5,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
+import java.util.HashMap;
 import java.util.Locale;
-import java.util.function.LongFunction;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client in a process of its own is asked, and answers: one JSON object a line.
+ * What a client in a process of its own is asked, and answers: one JSON object a line. The answer repeats the actions, with what
+ * they found.
  *
  * <pre>
- * {"id": 7, "do": "replace", "key": "k", "expected": null, "value": "c3-12"}
- * {"id": 7, "invoked": 1000, "completed": 2000, "outcome": "ok", "replaced": true, "direct": false, "error": ""}
+ * {"id": 7, "call": "SINGLE", "actions": {"k": {"do": "get"}}}
+ * {"id": 7, "invoked": 1000, "completed": 2000, "outcome": "ok", "direct": false, "error": "", "actions": {"k": {"do": "get", "seen": "v"}}}
  * </pre>
  */
 final class Wire {
@@ -24,40 +28,22 @@ final class Wire {
 
     private Wire() {}
 
-    record Request(long id, String key, Action asked) {}
+    record Question(long id, Request request) {}
 
     record Response(long id, Answer answer) {}
 
-    static String request(Request request) {
-        ObjectNode line = JSON.createObjectNode().put("id", request.id()).put("key", request.key());
-        Action asked = request.asked();
-        if (asked instanceof Action.Put put) {
-            line.put("do", "put").put("value", put.value());
-        } else if (asked instanceof Action.ReplaceIfSame replace) {
-            line.put("do", "replace").put("expected", replace.expected()).put("value", replace.value());
-        } else {
-            line.put("do", asked.getClass().getSimpleName().toLowerCase(Locale.ROOT));
-        }
-        return line.toString();
+    static String question(Question question) {
+        ObjectNode line = JSON.createObjectNode()
+                .put("id", question.id())
+                .put("call", question.request().call().name());
+        return withActions(line, question.request().actions());
     }
 
-    static Request request(String text) {
+    static Question question(String text) {
         JsonNode line = parse(text);
-        return new Request(line.path("id").asLong(), line.path("key").asText(), asked(line));
-    }
-
-    private static Action asked(JsonNode line) {
-        String deed = line.path("do").asText();
-        return switch (deed) {
-            case "get" -> new Action.Get(null);
-            case "put" -> new Action.Put(line.path("value").asText());
-            case "remove" -> new Action.Remove();
-            case "replace" ->
-                new Action.ReplaceIfSame(
-                        text(line, "expected"), line.path("value").asText(), false);
-            case "increment" -> new Action.Increment(0);
-            default -> throw new IllegalArgumentException("'" + deed + "' can't be done");
-        };
+        return new Question(
+                line.path("id").asLong(),
+                new Request(Call.valueOf(line.path("call").asText()), actions(line)));
     }
 
     static String response(Response response) {
@@ -69,28 +55,15 @@ final class Wire {
                 .put("outcome", answer.outcome().name().toLowerCase(Locale.ROOT))
                 .put("direct", answer.direct())
                 .put("error", answer.error());
-        if (answer.action() instanceof Action.Get get) {
-            line.put("seen", get.seen());
-        } else if (answer.action() instanceof Action.ReplaceIfSame replace) {
-            line.put("replaced", replace.replaced());
-        } else if (answer.action() instanceof Action.Increment increment) {
-            line.put("result", increment.result());
-        }
-        return line.toString();
+        return withActions(line, answer.actions());
     }
 
-    /** @param asked what this request was, by its id */
-    static Response response(String text, LongFunction<@Nullable Action> asked) {
+    static Response response(String text) {
         JsonNode line = parse(text);
-        long id = line.path("id").asLong();
-        Action action = asked.apply(id);
-        if (action == null) {
-            throw new IllegalArgumentException("nothing was asked as " + id);
-        }
         return new Response(
-                id,
+                line.path("id").asLong(),
                 new Answer(
-                        seen(action, line),
+                        actions(line),
                         line.path("invoked").asLong(),
                         line.path("completed").asLong(),
                         Outcome.valueOf(line.path("outcome").asText().toUpperCase(Locale.ROOT)),
@@ -98,20 +71,61 @@ final class Wire {
                         line.path("error").asText()));
     }
 
-    private static Action seen(Action asked, JsonNode line) {
-        if (asked instanceof Action.Get) {
-            return new Action.Get(text(line, "seen"));
-        } else if (asked instanceof Action.ReplaceIfSame replace) {
-            return new Action.ReplaceIfSame(
-                    replace.expected(), replace.value(), line.path("replaced").asBoolean());
-        } else if (asked instanceof Action.Increment) {
-            return new Action.Increment(line.path("result").asLong());
-        }
-        return asked;
+    private static String withActions(ObjectNode line, Map<String, Action> actions) {
+        ObjectNode byKey = line.putObject("actions");
+        actions.forEach((key, action) -> write(action, byKey.putObject(key)));
+        return line.toString();
     }
 
-    private static @Nullable String text(JsonNode line, String field) {
-        JsonNode value = line.path(field);
+    private static void write(Action action, ObjectNode node) {
+        if (action instanceof Action.Get get) {
+            node.put("do", "get").put("seen", get.seen());
+        } else if (action instanceof Action.Put put) {
+            node.put("do", "put").put("value", put.value());
+        } else if (action instanceof Action.Remove) {
+            node.put("do", "remove");
+        } else if (action instanceof Action.ReplaceIfSame replace) {
+            node.put("do", "replace")
+                    .put("expected", replace.expected())
+                    .put("value", replace.value())
+                    .put("replaced", replace.replaced());
+        } else if (action instanceof Action.Swap swap) {
+            node.put("do", "swap").put("seen", swap.seen()).put("value", swap.value());
+        } else if (action instanceof Action.Increment increment) {
+            node.put("do", "increment").put("result", increment.result());
+        } else if (action instanceof Action.Unreported unreported) {
+            write(unreported.asked(), node.put("do", "unreported").putObject("asked"));
+        } else {
+            node.put("do", "keep");
+        }
+    }
+
+    private static Map<String, Action> actions(JsonNode line) {
+        Map<String, Action> actions = new HashMap<>();
+        line.path("actions").properties().forEach(each -> actions.put(each.getKey(), action(each.getValue())));
+        return actions;
+    }
+
+    private static Action action(JsonNode node) {
+        String deed = node.path("do").asText();
+        String value = node.path("value").asText();
+        return switch (deed) {
+            case "get" -> new Action.Get(text(node, "seen"));
+            case "put" -> new Action.Put(value);
+            case "remove" -> new Action.Remove();
+            case "replace" ->
+                new Action.ReplaceIfSame(
+                        text(node, "expected"), value, node.path("replaced").asBoolean());
+            case "swap" -> new Action.Swap(text(node, "seen"), value);
+            case "increment" -> new Action.Increment(node.path("result").asLong());
+            case "unreported" -> new Action.Unreported(action(node.path("asked")));
+            case "keep" -> new Action.Keep();
+            default -> throw new IllegalArgumentException("'" + deed + "' can't be done");
+        };
+    }
+
+    private static @Nullable String text(JsonNode node, String field) {
+        JsonNode value = node.path(field);
         return value.isTextual() ? value.textValue() : null;
     }
 

@@ -69,8 +69,9 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed) {
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
                         read++;
-                        after = rows.getString(1);
-                        values.put(after, Optional.ofNullable(rows.getString(2)));
+                        // Each row is read from three nodes, and a long run has hundreds of thousands.
+                        after = rows.getString(1).intern();
+                        values.put(after, Optional.ofNullable(rows.getString(2)).map(String::intern));
                     }
                 }
             }

@@ -1,6 +1,7 @@
 package io.throughline.torture.grid;
 
 import io.throughline.mapstore.config.ReadFrom;
+import java.time.Duration;
 
 /**
  * What a grid has to have so that it can be struck by some faults.
@@ -9,5 +10,6 @@ import io.throughline.mapstore.config.ReadFrom;
  * @param disks small ones of their own beneath a shard's nodes
  * @param clocks of members, that can be set
  * @param readFrom whom its members ask after a miss
+ * @param ttl the time to live of its map
  */
-public record TortureNeeds(boolean network, boolean disks, boolean clocks, ReadFrom readFrom) {}
+public record TortureNeeds(boolean network, boolean disks, boolean clocks, ReadFrom readFrom, Duration ttl) {}

@@ -54,21 +54,25 @@ final class TortureSite implements MemberSite, AutoCloseable {
                 directory.throughlineYaml(),
                 THROUGHLINE_YAML.formatted(needs.readFrom().name().toLowerCase(Locale.ROOT)));
         if (!needs.network()) {
-            return MemberSite.super.addresses(ports);
+            List<String> addresses = MemberSite.super.addresses(ports);
+            writeHazelcastYaml(addresses, "");
+            return addresses;
         }
         // The member within an application is the last.
         MemberNetwork cuttable = MemberNetwork.before(
                 Stream.concat(ports.stream(), Stream.of(embeddedPort)).toList());
         network = cuttable;
         List<String> addresses = cuttable.addresses().subList(0, ports.size());
-        writeHazelcastYaml(addresses);
+        writeHazelcastYaml(addresses, MemberNetwork.settings("${" + ADDRESS + "}", "${" + CALLING_PORTS + "}"));
         return addresses;
     }
 
-    private void writeHazelcastYaml(List<String> addresses) {
-        String settings = MemberNetwork.settings("${" + ADDRESS + "}", "${" + CALLING_PORTS + "}");
+    private void writeHazelcastYaml(List<String> addresses, String networkSettings) {
         String yaml = HazelcastYaml.forMembers(addresses, directory.throughlineYaml())
-                .replace("\n  network:\n", "\n  network:\n" + settings);
+                .replace("\n  network:\n", "\n  network:\n" + networkSettings)
+                .replaceFirst(
+                        "(?<=\n {6}time-to-live-seconds: )\\d+",
+                        Long.toString(needs.ttl().toSeconds()));
         write(directory.hazelcastYaml(), yaml);
     }
 

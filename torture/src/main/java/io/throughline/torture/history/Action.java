@@ -1,9 +1,10 @@
 package io.throughline.torture.history;
 
+import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /** What an operation asked for and, where its outcome is {@link Outcome#OK}, what it got. A null value is an absent entry. */
-public sealed interface Action {
+public sealed interface Action extends Serializable {
 
     /** @param seen what was read; without meaning unless the outcome is OK */
     record Get(@Nullable String seen) implements Action {}
@@ -21,4 +22,17 @@ public sealed interface Action {
      * @param result what it returned, the number after it; without meaning unless the outcome is OK
      */
     record Increment(long result) implements Action {}
+
+    /**
+     * Reads a value and writes another, with no other write in between.
+     *
+     * @param seen the value that was replaced; without meaning unless the outcome is OK
+     */
+    record Swap(@Nullable String seen, String value) implements Action {}
+
+    /** Leaves the value as it is and says nothing about it, as {@code evict} and {@code setTtl} do. */
+    record Keep() implements Action {}
+
+    /** The call sees memory only, and has returned without saying that it did this to the key. */
+    record Unreported(Action asked) implements Action {}
 }

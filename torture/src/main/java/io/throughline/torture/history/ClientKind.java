@@ -9,5 +9,7 @@ public enum ClientKind {
     /** A member within the application's own JVM. */
     EMBEDDED,
     /** The resilient map in Python. */
-    PYTHON
+    PYTHON,
+    /** The stock client with a partitioning strategy, which sends some keys to other partitions than their own. */
+    STRATEGY
 }

@@ -2,10 +2,17 @@ package io.throughline.torture.workload;
 
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.Request;
+import java.util.List;
 
-/** Does one operation and returns it as it was recorded. */
+/** Makes calls and returns them as they were recorded. */
 @FunctionalInterface
 public interface Hands {
 
-    Operation perform(String key, Action asked);
+    /** Returns one operation for each key. */
+    List<Operation> perform(Request request);
+
+    default Operation perform(String key, Action asked) {
+        return perform(Request.single(key, asked)).get(0);
+    }
 }

@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One step of a workload on one key: an operation or two. Stateless. */
+/** One step of a workload on one key or one group of keys: a call or two. Stateless. */
 enum Turn {
 
     /** Gets, puts, removes, and replaces what was just read. */
@@ -82,6 +82,31 @@ enum Turn {
         void take(Hands hands, String key, Random random, Supplier<String> fresh) {
             hands.perform(key, new Action.Put(fresh.get()));
             hands.perform(key, new Action.Get(null));
+        }
+    },
+
+    BULK {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.BULK.draw(group, random, fresh));
+        }
+    },
+    SUM {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.SUM.draw(group, random, fresh));
+        }
+    },
+    LOCKED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.LOCKED.draw(group, random, fresh));
+        }
+    },
+    ROUTED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.ROUTED.draw(group, random, fresh));
         }
     };
 

@@ -1,6 +1,7 @@
 package io.throughline.torture.workload;
 
 import io.throughline.torture.history.ClientKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,12 @@ public enum Workload {
     SHARD_REGISTER("reg-direct", Circle.SHARD, Turn.REGISTER),
     SHARD_LIST("list-direct", Circle.SHARD, Turn.LIST),
     SHARED_REGISTER("mixed", Circle.ALL, Turn.UNCONDITIONAL),
-    ONCE("once", Circle.ALL, Turn.ONCE);
+    ONCE("once", Circle.ALL, Turn.ONCE),
+    BULK("bulk", Circle.CACHE, Turn.BULK),
+    SUM("sum", Circle.CACHE, Turn.SUM),
+    LOCKED("locked", Circle.CACHE, Turn.LOCKED),
+    /** {@code StringPartitioningStrategy} chooses the partition by what follows the {@code @} in these keys. */
+    ROUTED("routed", Circle.STRATEGY, Turn.ROUTED);
 
     /** Keys of a kind at a time. */
     public static final int SLOTS = 8;
@@ -37,12 +43,14 @@ public enum Workload {
     private enum Circle {
         CACHE,
         SHARD,
+        STRATEGY,
         ALL;
 
         boolean takes(ClientKind kind) {
             return switch (kind) {
-                case PLAIN, EMBEDDED -> this != SHARD;
-                case RESILIENT, PYTHON -> this != CACHE;
+                case PLAIN, EMBEDDED -> this == CACHE || this == ALL;
+                case RESILIENT, PYTHON -> this == SHARD || this == ALL;
+                case STRATEGY -> this == STRATEGY;
             };
         }
     }
@@ -76,13 +84,27 @@ public enum Workload {
                 .toList();
     }
 
+    /** Whether a turn works on a {@linkplain KeyGroups group of keys} that all threads of a client share. */
+    public boolean isGrouped() {
+        return this == BULK || this == SUM || this == LOCKED;
+    }
+
     /**
+     * The key of the next turn, or the name of its group of keys.
+     *
      * @param slot below {@link #SLOTS}
      * @param now ns since the run began
+     * @param ttl the map's time to live
      */
-    public String key(int slot, long now, Random random, Supplier<String> fresh) {
+    public String key(int slot, long now, Duration ttl, Random random, Supplier<String> fresh) {
         if (this == ONCE) {
             return prefix + "-" + fresh.get();
+        }
+        if (this == ROUTED) {
+            return lasting(slot, now).replaceFirst("-", "@");
+        }
+        if (isGrouped()) {
+            return lasting(KeyGroups.at(now, ttl), now);
         }
         return this == CLAIM ? claimed(slot, now, random) : lasting(slot, now);
     }

@@ -24,31 +24,33 @@ class Calls:
         return time.monotonic_ns() - self._origin
 
     def perform(self, request):
-        answer = {"id": request["id"], "direct": True, "error": "", "invoked": self._now()}
+        [(key, action)] = request["actions"].items()
+        answer = {"id": request["id"], "actions": {key: action}, "direct": True, "error": "", "invoked": self._now()}
         try:
-            seen = self._call(request)
-            answer.update(completed=self._now(), outcome="ok", **seen)
+            found = self._call(key, action)
+            answer.update(completed=self._now(), outcome="ok", direct=found.pop("direct"))
+            action.update(found)
         except throughline.RefusedError as refused:
             answer.update(completed=self._now(), outcome="refused", error=str(refused))
         except Exception as failed:  # whatever else is told may come after the write
             answer.update(completed=self._now(), outcome="unknown", error=f"{type(failed).__name__}: {failed}")
         return answer
 
-    def _call(self, request):
-        deed, key = request["do"], request["key"]
+    def _call(self, key, action):
+        deed = action["do"]
         if deed == "get":
             reading = self._kv.get(key)
             return {"seen": reading.value, "direct": is_direct(reading.served_by)}
         if deed == "put":
-            return {"direct": is_direct(self._kv.put(key, request["value"]))}
+            return {"direct": is_direct(self._kv.put(key, action["value"]))}
         if deed == "remove":
             return {"direct": is_direct(self._kv.remove(key))}
         if deed == "replace":
-            expected = request["expected"]
+            expected = action["expected"]
             if expected is None:
-                decision = self._kv.put_if_absent(key, request["value"])
+                decision = self._kv.put_if_absent(key, action["value"])
             else:
-                decision = self._kv.replace(key, expected, request["value"])
+                decision = self._kv.replace(key, expected, action["value"])
             return {"replaced": decision.applied, "direct": is_direct(decision.served_by)}
         raise ValueError(f"the resilient map can't do {deed}")
 

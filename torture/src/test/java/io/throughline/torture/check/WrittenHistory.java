@@ -1,6 +1,7 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Outcome;
@@ -25,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * e3 inc 4           7..9 moved     an embedded member's increment that answered 4, while the partition moved
  * p1 get a           9..9 cut       perhaps from a member that was cut off
  * p1 remove         10..11
+ * p1 swap a b       12..13          found a and wrote b, as under a lock
+ * p1 removeAll      14..15          removed it if it was in memory
+ * p1 passed c       16..17          executeOnEntries was to write c, and had no result for the key
+ * p1 backup b       18..19          a backup held b
  * </pre>
  *
  * Ids count from 0. The time to live is 5,000 ms.
@@ -78,6 +83,7 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
                 id,
                 Integer.parseInt(matched.group(2)),
                 kind(matched.group(1)),
+                matched.group(3).equals("backup") ? Call.READ_BACKUP : Call.SINGLE,
                 KEY,
                 action(matched.group(3), matched.group(4).split(" +")),
                 Long.parseLong(matched.group(5)) * 1_000_000,
@@ -96,9 +102,12 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
 
     private static Action action(String name, String[] words) {
         return switch (name) {
-            case "get" -> new Action.Get(value(words[0]));
+            case "get", "backup" -> new Action.Get(value(words[0]));
             case "put" -> new Action.Put(words[0]);
             case "remove" -> new Action.Remove();
+            case "swap" -> new Action.Swap(value(words[0]), words[1]);
+            case "removeAll" -> new Action.Unreported(new Action.Remove());
+            case "passed" -> new Action.Unreported(new Action.Swap(null, words[0]));
             case "inc" -> new Action.Increment(Long.parseLong(words[0]));
             case "replace" -> new Action.ReplaceIfSame(value(words[0]), words[1], words[2].equals("yes"));
             default -> throw new IllegalArgumentException(name);

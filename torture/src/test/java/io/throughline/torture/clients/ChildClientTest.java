@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,12 +22,13 @@ final class ChildClientTest {
     @Test
     void an_answer_is_the_childs_own() {
         try (ChildClient client = child("echo ready; read line; echo '{\"id\": 1, \"invoked\": 10, \"completed\": 20,"
-                + " \"outcome\": \"ok\", \"seen\": \"v\", \"direct\": true, \"error\": \"\"}'; read line")) {
+                + " \"outcome\": \"ok\", \"actions\": {\"k\": {\"do\": \"get\", \"seen\": \"v\"}},"
+                + " \"direct\": true, \"error\": \"\"}'; read line")) {
             assertThat(client.awaitReady(30)).isTrue();
 
-            Answer answer = client.perform("k", new Action.Get(null));
+            Answer answer = client.perform(Request.single("k", new Action.Get(null)));
 
-            assertThat(answer).isEqualTo(new Answer(new Action.Get("v"), 10, 20, Outcome.OK, true, ""));
+            assertThat(answer).isEqualTo(new Answer(Map.of("k", new Action.Get("v")), 10, 20, Outcome.OK, true, ""));
         }
     }
 
@@ -35,12 +38,13 @@ final class ChildClientTest {
             assertThat(client.awaitReady(30)).isTrue();
             long before = clock.now();
 
-            Answer answer = client.perform("k", new Action.Put("v"));
+            Answer answer = client.perform(Request.single("k", new Action.Put("v")));
 
             assertThat(answer.outcome()).isEqualTo(Outcome.UNKNOWN);
             assertThat(answer.invoked()).isGreaterThanOrEqualTo(before);
             assertThat(answer.completed()).isGreaterThanOrEqualTo(answer.invoked());
-            assertThat(client.perform("k", new Action.Get(null)).outcome()).isEqualTo(Outcome.UNKNOWN);
+            assertThat(client.perform(Request.single("k", new Action.Get(null))).outcome())
+                    .isEqualTo(Outcome.UNKNOWN);
         }
     }
 

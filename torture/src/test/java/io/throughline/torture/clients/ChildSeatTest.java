@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,7 +35,8 @@ final class ChildSeatTest {
             TortureClient first = seat.holder().orElseThrow();
             assertThat(first.number()).isEqualTo(1);
 
-            assertThat(first.perform("k", new Action.Get(null)).outcome()).isEqualTo(Outcome.UNKNOWN);
+            assertThat(first.perform(Request.single("k", new Action.Get(null))).outcome())
+                    .isEqualTo(Outcome.UNKNOWN);
 
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> seat.holder().map(TortureClient::number).equals(Optional.of(2)));

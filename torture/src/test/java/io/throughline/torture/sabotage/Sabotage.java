@@ -41,14 +41,68 @@ enum Sabotage {
                     "set_config('synchronous_commit', 'local', true) = 'local'")),
 
     /** Puts are acknowledged that are on no shard. */
-    LOST_STORE(Run.of("kill-standby"), new EmptyMethod("io/throughline/mapstore/store/GridMapStore", "store"));
+    LOST_STORE(Run.of("kill-standby"), new EmptyMethod("io/throughline/mapstore/store/GridMapStore", "store")),
+
+    /** {@code executeOnKeys} hands a processor null for an entry that expires while other keys are loaded. */
+    PROCESSOR_OVERWRITES_ROWS(
+            Run.of("none").with(3, "java", "bulk"),
+            List.of(),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/HeldValues", "inPlaceOf")),
+
+    /** A transaction takes its lock only when its turn has come, so other writers get past it. */
+    TRANSACTION_LOCKS(
+            Run.of("none").with(3, "java", "locked"),
+            List.of(
+                    OtherClass.uncorrected("tx/TxnLockAndGetOperation"),
+                    OtherClass.uncorrected("tx/TxnSetOperation"),
+                    OtherClass.uncorrected("tx/TxnDeleteOperation")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/TransactionLocks", "arrived"),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/TransactionLocks", "ended")),
+
+    /** A key that was sent to another partition than its own is acknowledged and not stored. */
+    PARTITIONING_STRATEGY(
+            Run.of("none").with(4, "strategy", "routed"),
+            List.of(new OtherClass(
+                    "io/throughline/mapstore/store/GridMapStore",
+                    "com/hazelcast/internal/util/ThreadUtil",
+                    "io/throughline/torture/sabotage/EveryThread")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/InputCheck", "checkKey")),
+
+    /** Backups run an entry processor again, on what they hold or load themselves. */
+    BACKUPS_LOAD(
+            Run.of("none").with(3, "java", "sum"),
+            List.of(OtherClass.uncorrected("operation/EntryOperation")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/GridRecordStore", "loadRecordOrNull", true),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/GridRecordStore", "putBackupForEntryProcessor", true));
+
+    /** Makes the class {@code owner} use another class wherever it names {@code used}. All names are as in class files. */
+    record OtherClass(String owner, String used, String other) {
+
+        /** Leaves an operation to Hazelcast's own steps: no operation is an instance of {@code Void}. */
+        private static OtherClass uncorrected(String operation) {
+            return new OtherClass(
+                    "io/throughline/mapstore/hazelcast/Corrections",
+                    "com/hazelcast/map/impl/" + operation,
+                    "java/lang/Void");
+        }
+
+        byte[] applied(byte[] classFile) {
+            return ClassTexts.replaced(classFile, Map.of(used, other));
+        }
+    }
 
     /**
-     * One that does nothing, or returns false.
+     * One that does nothing, returns false, or returns its argument.
      *
      * @param owner as in class files
+     * @param inherited whether the method that it overrides runs instead
      */
-    record EmptyMethod(String owner, String name) {}
+    record EmptyMethod(String owner, String name, boolean inherited) {
+
+        EmptyMethod(String owner, String name) {
+            this(owner, name, false);
+        }
+    }
 
     /**
      * A torture under which it shows.
@@ -79,17 +133,32 @@ enum Sabotage {
     private final Run run;
     private final Map<String, String> texts;
     private final List<EmptyMethod> emptied;
+    private final List<OtherClass> otherClasses;
 
     Sabotage(Run run, Map<String, String> texts) {
         this.run = run;
         this.texts = Map.copyOf(texts);
         this.emptied = List.of();
+        this.otherClasses = List.of();
     }
 
     Sabotage(Run run, EmptyMethod emptied) {
+        this(run, List.of(), emptied);
+    }
+
+    Sabotage(Run run, List<OtherClass> otherClasses, EmptyMethod... emptied) {
         this.run = run;
         this.texts = Map.of();
         this.emptied = List.of(emptied);
+        this.otherClasses = List.copyOf(otherClasses);
+    }
+
+    boolean needsFaults() {
+        return !run.faults().equals("none");
+    }
+
+    List<OtherClass> otherClasses() {
+        return otherClasses;
     }
 
     /** Of {@code ./grid torture}, under which it shows. */
@@ -115,7 +184,12 @@ enum Sabotage {
         byte[] result = ClassTexts.replaced(classFile, texts);
         for (EmptyMethod method : emptied) {
             if (method.owner().equals(owner)) {
-                result = Emptied.in(result, method.name());
+                result = Emptied.in(result, method.name(), method.inherited());
+            }
+        }
+        for (OtherClass other : otherClasses) {
+            if (other.owner().equals(owner)) {
+                result = other.applied(result);
             }
         }
         return result;

@@ -37,6 +37,15 @@ final class SabotageTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void every_class_that_is_replaced_is_used(Sabotage sabotage) {
+        for (Sabotage.OtherClass other : sabotage.otherClasses()) {
+            byte[] victim = bytes(other.owner() + ".class");
+            assertThat(other.applied(victim)).isNotEqualTo(victim);
+        }
+    }
+
     @Test
     void a_class_without_these_texts_stays_as_it_was() {
         for (byte[] victim : victims()) {

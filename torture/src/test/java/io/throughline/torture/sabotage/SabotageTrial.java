@@ -23,7 +23,7 @@ final class SabotageTrial {
 
     private static final List<String> OPTIONS =
             List.of("--seconds=" + Integer.getInteger("throughline.sabotage.seconds", 110), "--seed=1");
-    private static final Path FOLDER = Path.of("target", "sabotage");
+    static final Path FOLDER = Path.of("target", "sabotage");
     private static final Pattern KEPT = Pattern.compile("What the run left is in ([^;]+);");
 
     static Stream<Sabotage> sabotages() {
@@ -51,7 +51,7 @@ final class SabotageTrial {
         assertThat(exitCode).as("see %s", out.toAbsolutePath()).isZero();
     }
 
-    private static int run(ProcessBuilder torture, Path out) throws IOException, InterruptedException {
+    static int run(ProcessBuilder torture, Path out) throws IOException, InterruptedException {
         Files.createDirectories(FOLDER);
         Process process =
                 torture.redirectErrorStream(true).redirectOutput(out.toFile()).start();
@@ -62,7 +62,7 @@ final class SabotageTrial {
     }
 
     /** A run that found something keeps its grid. */
-    private static void deleteWhatWasKept(String out) throws IOException {
+    static void deleteWhatWasKept(String out) throws IOException {
         Matcher kept = KEPT.matcher(out);
         if (kept.find()) {
             try (Stream<Path> files = Files.walk(Path.of(kept.group(1)))) {

@@ -39,7 +39,10 @@ public final class SabotagedTorture {
     static ProcessBuilder broken(Sabotage sabotage, List<String> more) {
         ProcessBuilder torture = whole(sabotage, more);
         // Members are started by that JVM and take this over.
-        torture.environment().put("JAVA_TOOL_OPTIONS", "-javaagent:" + agent() + "=" + sabotage.name());
+        String options = "-javaagent:" + agent() + "=" + sabotage.name();
+        // A broken member may send a call again and again, which would hold up the end of a short run for two minutes.
+        String fewRetries = " -Dhazelcast.invocation.max.retry.count=5";
+        torture.environment().put("JAVA_TOOL_OPTIONS", sabotage.needsFaults() ? options : options + fewRetries);
         return torture;
     }
 

@@ -6,7 +6,10 @@ import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.Request;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 final class WorkloadTest {
 
     private static final String KEY = "k";
+    private static final Duration TTL = Duration.ofSeconds(5);
 
     /** One key that nobody else uses. */
     private static final class OneKey implements Hands {
@@ -27,12 +31,12 @@ final class WorkloadTest {
         private @Nullable String value;
 
         @Override
-        public Operation perform(String key, Action asked) {
+        public List<Operation> perform(Request request) {
             int id = operations.size();
-            Operation operation =
-                    new Operation(id, 1, ClientKind.PLAIN, key, done(asked), 2L * id, 2L * id + 1, Outcome.OK);
+            Operation operation = new Operation(
+                    id, 1, ClientKind.PLAIN, request.key(), done(request.action()), 2L * id, 2L * id + 1, Outcome.OK);
             operations.add(operation);
-            return operation;
+            return List.of(operation);
         }
 
         private Action done(Action asked) {
@@ -66,7 +70,7 @@ final class WorkloadTest {
 
     @Test
     void no_value_is_written_twice() {
-        for (Workload workload : Workload.values()) {
+        for (Workload workload : EnumSet.range(Workload.CACHE_REGISTER, Workload.ONCE)) {
             Set<String> written = new HashSet<>();
             for (Operation operation : turns(workload, 1_000).operations) {
                 if (operation.action() instanceof Action.Put put) {
@@ -125,9 +129,9 @@ final class WorkloadTest {
         Set<String> between = new HashSet<>();
         Set<String> late = new HashSet<>();
         for (int turn = 0; turn < 1_000; turn++) {
-            early.add(Workload.CLAIM.key(0, 100 * second, random, () -> "f"));
-            between.add(Workload.CLAIM.key(0, 106 * second, random, () -> "f"));
-            late.add(Workload.CLAIM.key(0, 112 * second, random, () -> "f"));
+            early.add(Workload.CLAIM.key(0, 100 * second, TTL, random, () -> "f"));
+            between.add(Workload.CLAIM.key(0, 106 * second, TTL, random, () -> "f"));
+            late.add(Workload.CLAIM.key(0, 112 * second, TTL, random, () -> "f"));
         }
         String fresh = "claim-" + 100 * second / 50_000_000 + "-0";
 

@@ -1,0 +1,44 @@
+package io.throughline.torture.history;
+
+/** The client call that carries one {@link Action} for each of its keys. */
+public enum Call {
+    /** The action's own method, such as {@code get}, {@code set} or {@code delete}. Resilient maps have no other call. */
+    SINGLE("", true),
+    GET_ALL("getAll", false),
+    PUT_ALL("putAll", false),
+    REMOVE_ALL("removeAll", false),
+    EXECUTE_ON_KEY("executeOnKey", true),
+    EXECUTE_ON_KEYS("executeOnKeys", false),
+    EXECUTE_ON_ENTRIES("executeOnEntries", false),
+    COMPUTE("compute", true),
+    MERGE("merge", true),
+    /** {@code lock}, {@code get}, {@code set} and {@code unlock}. */
+    LOCK("lock", false),
+    TRY_LOCK("tryLock", false),
+    TRANSACTION("transaction", false),
+    ONE_PHASE_TRANSACTION("one-phase transaction", false),
+    /** A transaction that writes and is rolled back. */
+    ROLLBACK("rollback", false),
+    SET_TTL("setTtl", true),
+    EVICT("evict", true),
+    /** Reads the memory of the backup that would take the key's partition over. */
+    READ_BACKUP("backup", false);
+
+    private final String text;
+    private final boolean refusedAsWhole;
+
+    Call(String text, boolean refusedAsWhole) {
+        this.text = text;
+        this.refusedAsWhole = refusedAsWhole;
+    }
+
+    /** The name in reports; empty for {@link #SINGLE}. */
+    public String text() {
+        return text;
+    }
+
+    /** Whether a refusal proves that nothing was stored. A call with several keys or steps may have stored some of them. */
+    public boolean isRefusedAsWhole() {
+        return refusedAsWhole;
+    }
+}

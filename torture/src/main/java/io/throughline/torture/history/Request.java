@@ -1,0 +1,31 @@
+package io.throughline.torture.history;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * One call of a client. It is recorded as one {@link Operation} for each key, because no call is atomic over keys.
+ *
+ * @param actions by key. They are kept in the order of the keys, so that transactions take their locks in one order
+ */
+public record Request(Call call, Map<String, Action> actions) {
+
+    public Request {
+        actions = Collections.unmodifiableMap(new TreeMap<>(actions));
+    }
+
+    public static Request single(String key, Action action) {
+        return new Request(Call.SINGLE, Map.of(key, action));
+    }
+
+    /** The key of a call that takes one key. */
+    public String key() {
+        return actions.keySet().iterator().next();
+    }
+
+    /** The action of a call that takes one key. */
+    public Action action() {
+        return actions.values().iterator().next();
+    }
+}

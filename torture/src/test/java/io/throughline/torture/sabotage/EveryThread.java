@@ -1,0 +1,11 @@
+package io.throughline.torture.sabotage;
+
+/** Takes the place of Hazelcast's {@code ThreadUtil}, so that the store takes every write for one of a backup. */
+public final class EveryThread {
+
+    private EveryThread() {}
+
+    public static boolean isRunningOnPartitionThread() {
+        return true;
+    }
+}
