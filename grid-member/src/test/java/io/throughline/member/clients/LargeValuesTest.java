@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
+import com.hazelcast.transaction.HazelcastXAResource;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionalMap;
+import com.hazelcast.transaction.impl.xa.SerializableXID;
 import io.throughline.member.LargeRows;
 import io.throughline.member.SharedGrid;
 import java.util.HashMap;
@@ -17,6 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +121,22 @@ class LargeValuesTest {
         assertThat(kv.executeOnKeys(keys, new LargeRows.Length()).values())
                 .hasSize(45)
                 .containsOnly(MIB);
+    }
+
+    @Test
+    void xa_transactions_that_have_ended_hold_nothing() throws Exception {
+        String value = "x".repeat(MIB);
+        HazelcastXAResource resource = grid.client().getXAResource();
+        // Three members hold less than this in open transactions.
+        for (byte round = 0; round < 24; round++) {
+            Xid id = new SerializableXID(1, new byte[] {round}, new byte[] {0});
+            resource.start(id, XAResource.TMNOFLAGS);
+            for (int write = 0; write < 3; write++) {
+                resource.getTransactionContext().getMap("kv").set(grid.freshKey(), value);
+            }
+            resource.end(id, XAResource.TMSUCCESS);
+            resource.rollback(id);
+        }
     }
 
     @Test

@@ -45,7 +45,6 @@ public final class ShardLanes implements AutoCloseable {
     /**
      * @param standbys that may answer loads; closed with this
      * @param threads on which stores may wait for their commit
-     * @param budget is shared by all shards of the member
      */
     public ShardLanes(
             ShardPool pool,
@@ -97,6 +96,10 @@ public final class ShardLanes implements AutoCloseable {
 
     private static Duration closeTimeout(Duration timeout) {
         return timeout.plusSeconds(1);
+    }
+
+    public LoadBudget loadBudget() {
+        return budget;
     }
 
     public String shard() {

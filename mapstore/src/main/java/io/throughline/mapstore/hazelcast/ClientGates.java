@@ -152,7 +152,10 @@ final class ClientGates {
         if (kind == RequestKind.READ) {
             return overloads.refuse("read of a map: " + what, wayOut);
         }
-        return overloads.refuseWrite(partition < byPartition.length ? partition : -1, "call on a map: " + what, wayOut);
+        return overloads.refuseWrite(
+                partition < byPartition.length ? partition : -1,
+                "request on a map: " + what,
+                "A putAll sends one request for each partition, and its others may be stored. " + wayOut);
     }
 
     Allowance transactions() {

@@ -100,10 +100,17 @@ final class Corrections {
      */
     private static IMapOpStep stepOfSetTtl(IMapOpStep step) {
         if (step == PutOpSteps.READ) {
-            return RoutedStep.step(
-                    state -> GridRecordStore.of(state).removeByKey(state.getKey(), false), PutOpSteps.LOAD);
+            return RoutedStep.step(Corrections::forgetEntry, PutOpSteps.LOAD);
         }
-        return step == PutOpSteps.STORE ? PutOpSteps.ON_STORE : step;
+        // The step before has let interceptors change the value, as if it were about to be stored.
+        return step == PutOpSteps.STORE
+                ? RoutedStep.step(state -> state.setNewValue(state.getOldValue()), PutOpSteps.ON_STORE)
+                : step;
+    }
+
+    private static void forgetEntry(State state) {
+        GridRecordStore.of(state).removeByKey(state.getKey(), false);
+        state.getOperation().invalidateNearCache(state.getKey());
     }
 
     private static List<Data> keysOfEntries(State state) {

@@ -1,7 +1,10 @@
 package io.throughline.mapstore.hazelcast;
 
+import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.operation.GetAllOperation;
 import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
@@ -49,6 +52,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     private final HeapGuard guard;
     private final RecordStore<?> store;
     private final PartitionClaims claims;
+    private final Allowance operations;
     private final Map<MapOperation, Share> queue = new LinkedHashMap<>();
     private final Set<MapOperation> view = Collections.unmodifiableSet(queue.keySet());
     private @Nullable String refusalOfPart;
@@ -57,7 +61,8 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     private CountedOperations(HeapGuard guard, RecordStore<?> store) {
         this.guard = guard;
         this.store = store;
-        this.claims = guard.loads().watch(store.getName(), store.getPartitionId());
+        this.operations = guard.operations(store.getPartitionId());
+        this.claims = guard.loads(store.getPartitionId()).watch(store.getName(), store.getPartitionId());
     }
 
     /** The queue for a new record store. */
@@ -93,16 +98,15 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         if (!(operation instanceof MapTxnOperation)) {
             checkRoomFor(operation);
         }
-        guard.operations().take(bytes);
+        operations.take(bytes);
         return new Share(bytes, call);
     }
 
     private void checkRoomFor(MapOperation operation) {
-        Allowance operations = guard.operations();
         if (operations.held() >= operations.limit()) {
             throw refuse(
                     operation,
-                    "the values of the operations that wait on this member take "
+                    "the values of the operations that wait on this member for this shard take "
                             + guard.limits().describe(operations.limit()),
                     "Slow down and try again");
         }
@@ -122,9 +126,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     }
 
     private static boolean hasManyAnswers(MapOperation operation) {
-        return operation instanceof GetAllOperation
-                || operation instanceof MultipleEntryOperation
-                || operation instanceof PartitionWideEntryOperation;
+        return operation instanceof GetAllOperation || runsProcessorOnMany(operation);
     }
 
     /**
@@ -181,6 +183,9 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         if (operation instanceof PutAllOperation) {
             return bytesOf(operation.createState().getMapEntries());
         }
+        if (writesNoValues(operation)) {
+            return 0;
+        }
         long large = HeapLimits.largePart(store.getOwnedEntryCost(), store.size());
         if (operation instanceof MultipleEntryOperation && large > 0) {
             long bytes = 0;
@@ -191,6 +196,18 @@ final class CountedOperations extends AbstractSet<MapOperation> {
             return bytes;
         }
         return operation instanceof PartitionWideEntryOperation ? large : 0;
+    }
+
+    private static boolean writesNoValues(MapOperation operation) {
+        if (!runsProcessorOnMany(operation)) {
+            return true;
+        }
+        EntryProcessor<?, ?, ?> processor = operation.createState().getEntryProcessor();
+        return processor instanceof EntryRemovingProcessor || processor instanceof ReadOnly;
+    }
+
+    private static boolean runsProcessorOnMany(MapOperation operation) {
+        return operation instanceof MultipleEntryOperation || operation instanceof PartitionWideEntryOperation;
     }
 
     private static long bytesOf(MapEntries entries) {
@@ -210,6 +227,9 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         if (operation instanceof ReadonlyOperation) {
             return guard.overloads().refuse(story, wayOut);
         }
+        if (runsProcessorOnMany(operation)) {
+            return guard.overloads().unknown(story + ". The processor may have run in other partitions", wayOut);
+        }
         String others = operation instanceof KeyBasedMapOperation ? "" : "The call may have changed other partitions. ";
         return guard.overloads().refuseWrite(store.getPartitionId(), story, others + wayOut);
     }
@@ -228,7 +248,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         }
         String refusal = claims.operationEnds();
         if (share.bytes() > 0) {
-            guard.operations().giveBack(share.bytes(), true);
+            operations.giveBack(share.bytes(), true);
         }
         AtomicInteger call = share.call();
         if (call != null && refusal != null) {

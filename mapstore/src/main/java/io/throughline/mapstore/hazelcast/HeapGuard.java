@@ -11,9 +11,13 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.heap.Allowance;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +45,9 @@ public final class HeapGuard implements AutoCloseable {
     private final NodeEngineImpl engine;
     private final Set<String> maps;
     private final HeapLimits limits;
-    private final LoadBudget loads;
+    private final ShardLanes[] lanesByPartition;
     private final Overloads overloads;
-    private final Allowance operations;
+    private final Map<ShardLanes, Allowance> operations;
     private final GatheredAnswers gathered;
     private final Outboxes outboxes;
     private final ClientGates gates;
@@ -57,15 +61,17 @@ public final class HeapGuard implements AutoCloseable {
             Set<String> maps,
             ShardLanes[] lanesByPartition,
             HeapLimits limits,
-            LoadBudget loads,
             Overloads overloads,
             MeterRegistry meters) {
         this.engine = engine;
         this.maps = maps;
         this.limits = limits;
-        this.loads = loads;
+        this.lanesByPartition = lanesByPartition;
         this.overloads = overloads;
-        this.operations = new Allowance(limits.operations(), System::nanoTime);
+        Set<ShardLanes> shards = Set.copyOf(List.of(lanesByPartition));
+        this.operations = shards.stream()
+                .collect(Collectors.toMap(
+                        shard -> shard, shard -> new Allowance(limits.operations() / shards.size(), System::nanoTime)));
         this.gathered = new GatheredAnswers(engine, limits);
         this.outboxes = new Outboxes(limits, engine.getNode().getClientEngine(), overloads);
         Counter pauses = Counter.builder("throughline.heap.pauses")
@@ -78,7 +84,7 @@ public final class HeapGuard implements AutoCloseable {
         this.eviction = new EarlyEviction(engine, maps, limits, evicted);
         gauge(meters, "entries", guard -> guard.entries);
         gauge(meters, "requests", HeapGuard::requests);
-        gauge(meters, "loads", guard -> guard.loads.held());
+        gauge(meters, "loads", HeapGuard::loaded);
         gauge(meters, "answers", HeapGuard::answers);
     }
 
@@ -128,7 +134,8 @@ public final class HeapGuard implements AutoCloseable {
         outboxes.check();
         gates.check(entriesFillHeap());
         entries = eviction.held();
-        loads.block(entriesFillHeap() || outboxes.isFull());
+        boolean noRoom = entriesFillHeap() || outboxes.isFull();
+        operations.keySet().forEach(shard -> shard.loadBudget().block(noRoom));
         long limit = limitOfEntries();
         if (entries > limit) {
             eviction.shrink(entries, limit);
@@ -137,12 +144,19 @@ public final class HeapGuard implements AutoCloseable {
 
     /** A value on its way to a shard or a backup is copied, and so is one that was loaded. */
     private long limitOfEntries() {
-        return limits.entries(2 * (requests() + loads.held()) + answers());
+        return limits.entries(2 * (requests() + loaded()) + answers());
     }
 
     /** A client's write counts in both. */
     private long requests() {
-        return Math.max(gates.held(), operations.held());
+        return Math.max(
+                gates.held(),
+                operations.values().stream().mapToLong(Allowance::held).sum());
+    }
+
+    /** Each shard's budget knows the sum for all shards. */
+    private long loaded() {
+        return loads(0).held();
     }
 
     private long answers() {
@@ -166,16 +180,17 @@ public final class HeapGuard implements AutoCloseable {
         return limits;
     }
 
-    LoadBudget loads() {
-        return loads;
+    LoadBudget loads(int partition) {
+        return lanesByPartition[partition].loadBudget();
     }
 
     Overloads overloads() {
         return overloads;
     }
 
-    Allowance operations() {
-        return operations;
+    /** Each shard has its own allowance, so that operations which hang on one don't crowd out the others'. */
+    Allowance operations(int partition) {
+        return Objects.requireNonNull(operations.get(lanesByPartition[partition]));
     }
 
     GatheredAnswers gathered() {

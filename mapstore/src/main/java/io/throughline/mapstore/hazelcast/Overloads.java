@@ -35,10 +35,14 @@ public record Overloads(Function<ThroughlineException, HazelcastException> answe
         if (partition < 0 || !movedLately.test(partition)) {
             return refuse(what + ". Nothing was stored", wayOut);
         }
-        return answer.apply(new UnknownOutcomeException(
-                ErrorCode.OVERLOADED,
-                what + ". The partition has moved lately, and the member that had it may have stored this write. "
-                        + wayOut + LARGER_HEAP,
-                null));
+        return unknown(
+                what + ". The partition has moved lately, and the member that had it may have stored this write",
+                wayOut);
+    }
+
+    /** As {@link #refuse}, for a call of which something may be stored. */
+    HazelcastException unknown(String what, String wayOut) {
+        return answer.apply(
+                new UnknownOutcomeException(ErrorCode.OVERLOADED, what + ". " + wayOut + LARGER_HEAP, null));
     }
 }

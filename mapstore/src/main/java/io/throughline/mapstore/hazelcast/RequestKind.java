@@ -24,6 +24,9 @@ import com.hazelcast.client.impl.protocol.codec.MapValuesWithPredicateCodec;
 import com.hazelcast.client.impl.protocol.codec.TransactionCommitCodec;
 import com.hazelcast.client.impl.protocol.codec.TransactionRollbackCodec;
 import com.hazelcast.client.impl.protocol.codec.TransactionalMapPutCodec;
+import com.hazelcast.client.impl.protocol.codec.XATransactionCommitCodec;
+import com.hazelcast.client.impl.protocol.codec.XATransactionPrepareCodec;
+import com.hazelcast.client.impl.protocol.codec.XATransactionRollbackCodec;
 
 /** What a client's request means for the heap. */
 enum RequestKind {
@@ -62,8 +65,12 @@ enum RequestKind {
                     MapForceUnlockCodec.REQUEST_MESSAGE_TYPE,
                     MapEvictCodec.REQUEST_MESSAGE_TYPE,
                     MapEvictAllCodec.REQUEST_MESSAGE_TYPE -> OTHER;
-            case TransactionCommitCodec.REQUEST_MESSAGE_TYPE, TransactionRollbackCodec.REQUEST_MESSAGE_TYPE ->
-                END_OF_TRANSACTION;
+            case TransactionCommitCodec.REQUEST_MESSAGE_TYPE,
+                    TransactionRollbackCodec.REQUEST_MESSAGE_TYPE,
+                    // After an XA transaction is prepared, another connection may finish it.
+                    XATransactionPrepareCodec.REQUEST_MESSAGE_TYPE,
+                    XATransactionCommitCodec.REQUEST_MESSAGE_TYPE,
+                    XATransactionRollbackCodec.REQUEST_MESSAGE_TYPE -> END_OF_TRANSACTION;
             default -> ofService(messageType >> SERVICE_SHIFT);
         };
     }

@@ -56,6 +56,8 @@ final class TransactionLocks {
     /** The commit whose turn it is. */
     private @Nullable State commit;
 
+    private boolean commitBegan;
+
     TransactionLocks(GridRecordStore store) {
         this.store = store;
     }
@@ -112,16 +114,27 @@ final class TransactionLocks {
         if (commit
                 == null) { // It is set already if Hazelcast has begun a second run, which ConcurrentRetries calls off.
             commit = start;
+            commitBegan = false;
         }
         return Backups.sending(start, Backups::ofOperation, step -> {
             if (step == TxnSetOpSteps.READ) {
-                return RoutedStep.step(state -> state.setEntryEventType(EntryEventType.UPDATED), PutOpSteps.READ);
+                return RoutedStep.step(this::beginCommit, PutOpSteps.READ);
             }
             if (step == TxnDeleteOpSteps.READ) {
-                return RemoveOpSteps.READ;
+                return RoutedStep.step(this::beginCommit, RemoveOpSteps.READ);
             }
             return step;
         });
+    }
+
+    private void beginCommit(State state) {
+        commitBegan = true;
+        state.setEntryEventType(EntryEventType.UPDATED); // TxnSetOperation is backed up only if there is a type.
+    }
+
+    /** Hazelcast also sends a commit again whose call timed out before its first step, which leaves no exception. */
+    private boolean isSentAgain(State ended) {
+        return ended.getThrowable() == null ? !commitBegan : ended.getThrowable() instanceof RetryableException;
     }
 
     void ended(MapOperation operation) {
@@ -131,13 +144,23 @@ final class TransactionLocks {
         }
         State holder = reservations.remove(operation);
         if (commit != null && commit.getOperation() == operation) {
-            holder = commit.getThrowable() instanceof RetryableException ? null : commit;
+            holder = isSentAgain(commit) ? null : commit;
             commit = null;
         }
         if (holder != null) {
             store.unlock(holder.getKey(), holder.getOwnerUuid(), holder.getThreadId(), operation.getCallId());
         }
-        wake(ofKey);
+        if (operation instanceof TxnLockAndGetOperation) {
+            // It may have been woken itself and be running inside Hazelcast's loop over the waiting operations. That
+            // loop is not
+            // reentrant: it would run this operation again (WaitSet.unpark).
+            operation
+                    .getNodeEngine()
+                    .getOperationService()
+                    .execute(new PartitionTask(operation.getPartitionId(), () -> wake(ofKey)));
+        } else {
+            wake(ofKey);
+        }
     }
 
     /**

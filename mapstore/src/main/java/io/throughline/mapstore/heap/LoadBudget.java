@@ -1,14 +1,16 @@
 package io.throughline.mapstore.heap;
 
 import io.throughline.mapstore.heap.Allowance.Decision;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the bytes that a member's loads bring into its heap. A query returns only the size of a row that is too large for its share of
+ * Bounds the bytes that loads from one shard bring into a member's heap. A query returns only the size of a row that is too large for its share of
  * the query. That load then waits for its turn, and {@link #decide} says when it has come. Small rows never wait. Thread-safe.
  */
 public final class LoadBudget {
@@ -25,14 +27,28 @@ public final class LoadBudget {
     private record Place(String map, int partition) {}
 
     private final HeapLimits limits;
+    private final List<Allowance> loadedOfAllShards;
     private final Allowance loaded;
-    private final AtomicLong waiting = new AtomicLong();
+    private final AtomicLong waiting;
     private final Map<Place, PartitionClaims> claims = new ConcurrentHashMap<>();
     private volatile boolean blocked;
 
-    public LoadBudget(HeapLimits limits, LongSupplier nanoTime) {
+    private LoadBudget(HeapLimits limits, List<Allowance> loadedOfAllShards, Allowance loaded, AtomicLong waiting) {
         this.limits = limits;
-        this.loaded = new Allowance(limits.loads(), nanoTime);
+        this.loadedOfAllShards = loadedOfAllShards;
+        this.loaded = loaded;
+        this.waiting = waiting;
+    }
+
+    /** Divides a member's budget among its shards, so that operations which hang on one shard don't keep the others' rows waiting. */
+    public static List<LoadBudget> ofShards(int shards, HeapLimits limits, LongSupplier nanoTime) {
+        List<Allowance> shares = Stream.generate(() -> new Allowance(limits.loads() / shards, nanoTime))
+                .limit(shards)
+                .toList();
+        AtomicLong waiting = new AtomicLong();
+        return shares.stream()
+                .map(share -> new LoadBudget(limits, shares, share, waiting))
+                .toList();
     }
 
     /** Starts to count the loads of a map's partition. Without this call only the size of each query is bounded. */
@@ -90,7 +106,8 @@ public final class LoadBudget {
                 blocked
                         ? "locked entries or unread answers fill this member's heap of " + (limits.heap() >> 20)
                                 + " MiB"
-                        : "values that were loaded for unfinished operations take " + limits.describe(limits.loads()));
+                        : "values that were loaded from this shard for unfinished operations take "
+                                + limits.describe(loaded.limit()));
     }
 
     private static Verdict refuse(@Nullable LoadClaim claim, String reason) {
@@ -105,7 +122,7 @@ public final class LoadBudget {
         if (claim == null) {
             return null;
         }
-        if (loaded.held() > limits.loadsAtMost() && claim.bytes() >= MODEST_CLAIM_BYTES) {
+        if (claim.bytes() >= MODEST_CLAIM_BYTES && held() > limits.loadsAtMost()) {
             claim.refuse("values that were loaded for this and other unfinished operations exceed "
                     + limits.describe(limits.loadsAtMost()));
         }
@@ -119,8 +136,8 @@ public final class LoadBudget {
         }
     }
 
-    /** The bytes that are loaded for operations that have not ended. */
+    /** The bytes that are loaded, from all shards, for operations that have not ended. */
     public long held() {
-        return loaded.held();
+        return loadedOfAllShards.stream().mapToLong(Allowance::held).sum();
     }
 }

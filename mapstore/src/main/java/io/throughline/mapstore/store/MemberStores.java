@@ -42,6 +42,7 @@ import io.throughline.mapstore.writer.WriterKeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -113,7 +114,8 @@ public final class MemberStores implements AutoCloseable {
                 .mapToInt(GridMapConfig::maxValueBytes)
                 .max()
                 .orElse(0));
-        LoadBudget loadBudget = new LoadBudget(heapLimits, System::nanoTime);
+        Iterator<LoadBudget> loadBudgets =
+                LoadBudget.ofShards(pools.size(), heapLimits, System::nanoTime).iterator();
         for (ShardPool pool : pools) {
             ShardWriter writer = new ShardWriter(pool.shard(), membership, ownership, lease, whenFenced);
             writers.put(pool.shard(), writer);
@@ -130,7 +132,7 @@ public final class MemberStores implements AutoCloseable {
                             config.read(),
                             config.attempts().maxClockSkew(),
                             threads,
-                            loadBudget));
+                            loadBudgets.next()));
         }
         this.lanesByPartition = new ShardLanes[shardMap.partitionCount()];
         for (int partition = 0; partition < lanesByPartition.length; partition++) {
@@ -142,7 +144,6 @@ public final class MemberStores implements AutoCloseable {
                 maps,
                 lanesByPartition,
                 heapLimits,
-                loadBudget,
                 new Overloads(Refusals.of(hazelcast)::answer, migrationRetries::mayCome),
                 meters);
         heap.start();

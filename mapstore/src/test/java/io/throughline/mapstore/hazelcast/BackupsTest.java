@@ -10,6 +10,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.EntryBackupOperation;
 import com.hazelcast.map.impl.operation.SetTtlBackupOperation;
@@ -189,6 +190,19 @@ class BackupsTest {
     }
 
     @Test
+    void set_ttl_does_not_apply_an_interceptor_to_the_row_again() {
+        String interceptor = kv.addInterceptor(new AppendsOnPut());
+        try {
+            kv.set(key, "row");
+            kv.setTtl(key, 1, HOURS);
+        } finally {
+            kv.removeInterceptor(interceptor);
+        }
+
+        assertThat(copies(key)).containsOnly("row!");
+    }
+
+    @Test
     void clear_leaves_no_backup_of_a_key_that_was_locked_while_its_row_was_deleted() throws Exception {
         Future<?> clear;
         try (HeldRow held = HeldRow.of(grid.database(), SHARD, key)) {
@@ -250,6 +264,33 @@ class BackupsTest {
         return grid.members().stream()
                 .map(member -> Partitions.inMemory(member, of))
                 .toList();
+    }
+
+    private static final class AppendsOnPut implements MapInterceptor {
+
+        @Override
+        public @Nullable Object interceptGet(Object value) {
+            return null;
+        }
+
+        @Override
+        public void afterGet(Object value) {}
+
+        @Override
+        public void afterPut(Object value) {}
+
+        @Override
+        public @Nullable Object interceptRemove(Object removedValue) {
+            return null;
+        }
+
+        @Override
+        public void afterRemove(Object oldValue) {}
+
+        @Override
+        public Object interceptPut(Object oldValue, Object newValue) {
+            return newValue + "!";
+        }
     }
 
     private static final class AddsOnTheOwnerOnly implements EntryProcessor<String, String, Void> {

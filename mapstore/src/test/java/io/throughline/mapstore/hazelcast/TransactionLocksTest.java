@@ -94,6 +94,17 @@ class TransactionLocksTest {
     }
 
     @Test
+    void transactions_that_wait_for_a_lock_go_on_one_by_one_when_it_is_released() throws Exception {
+        kv.lock(key);
+        List<Future<String>> transactions = List.of(arrive(this::increment), arrive(this::increment));
+
+        kv.unlock(key);
+
+        assertThat(transactions).map(each -> each.get(30, SECONDS)).containsExactly("1", "2");
+        assertThat(kv.isLocked(key)).isFalse();
+    }
+
+    @Test
     void a_key_that_a_transaction_has_asked_for_cannot_be_locked() throws Exception {
         Future<String> transaction;
         try (HeldRow held = holdUpThePartition()) {

@@ -5,13 +5,15 @@ import static io.throughline.mapstore.heap.Allowance.Decision.REFUSE;
 import static io.throughline.mapstore.heap.Allowance.Decision.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LoadBudgetTest {
 
     private static final int MIB = 1 << 20;
 
-    private final LoadBudget budget = new LoadBudget(new HeapLimits(512L * MIB, MIB, false), () -> 0);
+    private final LoadBudget budget = LoadBudget.ofShards(1, new HeapLimits(512L * MIB, MIB, false), () -> 0)
+            .get(0);
 
     private PartitionClaims running(int partition) {
         PartitionClaims claims = budget.watch("kv", partition);
@@ -43,6 +45,18 @@ class LoadBudgetTest {
         assertThat(budget.refusalOf(budget.claimOf("kv", 1))).contains("64.0 MiB, the limit for a heap of 512 MiB");
         assertThat(budget.refusalOf(budget.claimOf("kv", 2))).isNull();
         assertThat(greedy.operationEnds()).isNotNull();
+    }
+
+    @Test
+    void rows_that_are_held_for_one_shard_keep_no_other_shard_waiting() {
+        List<LoadBudget> shards = LoadBudget.ofShards(2, new HeapLimits(512L * MIB, MIB, false), () -> 0);
+        LoadBudget sick = shards.get(0);
+        sick.watch("kv", 0).operationBegins(() -> null);
+
+        sick.add(sick.claimOf("kv", 0), 32 * MIB);
+
+        assertThat(sick.decide(null).decision()).isEqualTo(WAIT);
+        assertThat(shards.get(1).decide(null).decision()).isEqualTo(ADMIT);
     }
 
     @Test

@@ -92,7 +92,8 @@ class OnItsWayAgainTest {
                 config.read(),
                 LONG,
                 task -> {},
-                new LoadBudget(HeapLimits.ofThisJvm(1 << 20), System::nanoTime));
+                LoadBudget.ofShards(1, HeapLimits.ofThisJvm(1 << 20), System::nanoTime)
+                        .get(0));
         try (Connection connection = primary.getConnection()) {
             WriterSql.register(connection, earlierOwner, "127.0.0.1:5702");
             writer.authorize(connection);
