@@ -26,7 +26,7 @@ final class NoFaultsTortureTest {
                         "--seconds=15",
                         "--seed=3",
                         "--clients=java,java,java,strategy",
-                        "--keys=bulk,sum,routed",
+                        "--keys=bulk,sum,locked,routed",
                         "--json");
 
         assertThat(exitCode).as(err + out.toString()).isZero();
