@@ -42,7 +42,7 @@ class InputCheckTest {
             "putAll", (kv, key) -> kv.putAll(Map.of(key, "v")),
             "delete", IMap::delete,
             "get", IMap::get,
-            "containsKey", IMap::containsKey,
+            "containsKey", (kv, key) -> assertThat(kv.containsKey(key)).isFalse(),
             "getAll", (kv, key) -> kv.getAll(Set.of(key)),
             "executeOnKey", (kv, key) -> kv.executeOnKey(key, entry -> entry.setValue("v")),
             "executeOnKeys", (kv, key) -> kv.executeOnKeys(Set.of(key), entry -> entry.setValue("v")));
