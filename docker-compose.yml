@@ -184,6 +184,7 @@ services:
     volumes: &grid-config
       - ./config/hazelcast.yaml:/etc/throughline/hazelcast.yaml:ro
       - *grid-throughline
+      - ./docker/member-jars:/etc/throughline/member-jars:ro
       - *members-secrets
     depends_on:
       migrate: {condition: service_completed_successfully}

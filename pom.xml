@@ -3,33 +3,39 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.throughline</groupId>
   <artifactId>throughline</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Throughline</name>
   <description>A write-through data grid: Hazelcast in front of sharded, synchronously replicated PostgreSQL.</description>
 
-  <!-- In the order in which they may use each other: each uses only what stands above it. mapstore uses local-postgres in
-       its tests alone. -->
+  <!-- In the order of docs/architecture.md. Maven derives the order of the build from the dependencies. -->
   <modules>
-    <module>local-postgres</module>
+    <!-- The product -->
     <module>mapstore</module>
     <module>grid-member</module>
     <module>grid-client</module>
+    <module>clients/spring-boot</module>
+    <module>clients/python</module>
+    <module>local-postgres</module>
+    <module>local-members</module>
     <module>grid-cli</module>
-    <module>bench</module>
+
+    <!-- The proof -->
     <module>torture</module>
-    <module>commands</module>
+    <module>conformance</module>
+    <module>bench</module>
     <module>bench/ignite</module>
     <module>bench/infinispan</module>
     <module>bench/micro</module>
     <module>bench/peers</module>
-    <module>clients/spring-boot</module>
     <module>examples</module>
-    <module>deploy/kubernetes</module>
-    <module>docker/tests</module>
-    <module>clients/python</module>
+
+    <!-- The packaging -->
+    <module>release/commands</module>
     <module>release/bom</module>
     <module>release</module>
+    <module>docker/tests</module>
+    <module>deploy/kubernetes</module>
   </modules>
 
   <properties>
@@ -72,7 +78,7 @@
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <surefire.jvm>${jvm.forkjoin} -Djava.net.preferIPv4Stack=true -Xmx1g -XX:+UseSerialGC ${tests.compiler} -Xmn256m</surefire.jvm>
+    <surefire.jvm>${jvm.forkjoin} -Xmx1g -XX:+UseSerialGC ${tests.compiler} -Xmn256m</surefire.jvm>
     <!-- Test classes beside each other, each JVM with shards of its own: in most modules they wait more than they work. -->
     <tests.forks>1</tests.forks>
     <tests.timeout>15 m</tests.timeout>
@@ -85,6 +91,7 @@
     <dependencies>
       <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
@@ -157,6 +164,33 @@
                 <requireJavaVersion><version>[17,)</version><message>Throughline needs a JDK 17 or newer.</message></requireJavaVersion>
                 <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Several modules copy their dependencies into a folder that becomes a class path. Maven only adds to such a folder,
+           so after a change of version the older jar would stay there, come first and be the one that runs. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jars-of-earlier-builds</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>lib/*.jar</include>
+                    <include>release/lib/*.jar</include>
+                    <include>peer/*.jar</include>
+                    <include>peers/*/*.jar</include>
+                    <include>*-all.jar</include>
+                  </includes>
+                </fileset>
+              </filesets>
             </configuration>
           </execution>
         </executions>

@@ -7,10 +7,20 @@
 # partitions: 271                 # the same as hazelcast.partition.count in hazelcast.yaml; fixed once the grid is made
 # members: 3                      # the size that the cluster is meant to have; a majority of it must be heard to serve
 # strict-lease: false             # true: what a member that was lost had owned is not written for one TTL (docs/writers.md)
+# durability: standbys            # who keeps a second copy: standbys, provider (a managed service) or single (nobody)
 
 # What becomes of a map that neither this file nor hazelcast.yaml names, such as a misspelt one. refuse: its operations fail, with
 # the names that there are. memory: Hazelcast keeps it in memory and nowhere else, for plain caches beside the grid.
+# With store it is written through, whatever the types of its keys and values (docs/patterns.md).
 undeclared-maps: refuse
+
+# What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
+# A map can have a value of its own for this key and the next (docs/whole-maps.md, docs/expiry.md).
+whole-map-calls: stored
+# entry-ttl: memory               # row: the time to live that a put gives an entry ends it for good
+
+# For entry processors and other classes of your own, put their jars into the folder member-jars beside this file, and add a line
+# such as "allowed-packages: [com.example.orders]" (docs/members.md).
 
 database:
   # name: throughline             # the database, of the same name on every shard
@@ -19,7 +29,7 @@ database:
 
 # With this block a starting member makes and updates schemas and tables; without it, it only checks them.
 migration:
-  # user: throughline_owner       # owns the database
+  # user: throughline_owner       # owns the schemas and tables
   password-file: secrets/throughline_owner.password # or password-env: NAME
 
 # Each shard: its primary and its standbys, in any order. Which one is primary is found at each connect.
@@ -61,6 +71,17 @@ shards:
 #   connections: 4                # of one client to one shard, at most
 #   queue-limit: 1000             # operations waiting for one shard in one client; past it one is refused
 
+# Changes that make Hazelcast faster (docs/stock-member.md). Set one to false if you suspect it of a fault. No promise depends on them.
+# speed-ups:
+#   stacked-stores: true
+#   early-loads: true
+#   direct-hits: true
+#   shared-commits: true
+#   store-pool: true
+#   coalesced-writes: true
+#   inline-backup-acks: true
+#   prompt-migrations: true
+
 # The page on each member's health port (docs/console.md).
 # console:
 #   enabled: true
@@ -68,6 +89,7 @@ shards:
 
 # The maps that are written through. Each has a PostgreSQL schema of its own on every shard, with a table "entries":
 #   SELECT value FROM kv.entries WHERE key = 'a'
+# A key-format is text (String, the default), long, integer or uuid. Keys and values of every type have the format any.
 # A value-format is text (String), json (HazelcastJsonValue) or binary (byte[]). With "refresh-ahead: 0.8" an entry that is read in the
 # last fifth of its time to live is loaded anew in the background, so that nobody waits for what is read all the time.
 maps:
@@ -77,6 +99,7 @@ maps:
     # max-value-bytes: 1048576    # a larger value is refused before anything is sent
     # read-from: primary          # where it differs from read.from
     # initial-load: none          # or recent, all: rows that are brought into memory when the grid starts
+    # outside-writes: after-ttl   # or seen-at-once: triggers tell the members what SQL changes (docs/outside-writes.md)
   documents:
     value-format: json
   blobs:

@@ -36,6 +36,9 @@ fallback:
 # A misspelt map fails with the names that there are; memory, in place of refuse, is for plain caches beside the grid.
 undeclared-maps: refuse
 
+# What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
+whole-map-calls: stored
+
 maps:
   kv:
     value-format: text

@@ -4,16 +4,19 @@
   <parent>
     <groupId>io.throughline</groupId>
     <artifactId>throughline</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>examples</artifactId>
   <packaging>pom</packaging>
   <name>Throughline examples</name>
 
-  <!-- The tests of both stand in a module of their own, as they share one grid. -->
+  <!-- The tests stand in a module of their own, as they share one grid. -->
   <modules>
+    <module>existing-table</module>
+    <module>hazelcast-client</module>
     <module>plain-jvm</module>
     <module>spring-boot</module>
+    <module>spring-session</module>
     <module>tests</module>
   </modules>
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.throughline</groupId>
     <artifactId>throughline</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>grid-cli</artifactId>
   <name>Throughline command line</name>
@@ -13,11 +13,25 @@
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
+    <!-- Annotations that the driver's classes carry; the compiler warns where it can't find them. -->
+    <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>${checker-qual.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>
+
+  <profiles>
+    <!-- local-postgres's fixture of hand-made servers, which is not built where tests are left out (./grid). -->
+    <profile>
+      <id>fixture</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.throughline</groupId>
     <artifactId>throughline</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>grid-member</artifactId>
   <name>Throughline grid member</name>
@@ -28,6 +28,7 @@
     <!-- The charts of the console, which names the version in ConsolePages. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -123,4 +124,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- local-postgres's fixture of hand-made servers, which is not built where tests are left out (./grid). -->
+    <profile>
+      <id>fixture</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

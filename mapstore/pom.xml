@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.throughline</groupId>
     <artifactId>throughline</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>mapstore</artifactId>
   <name>Throughline MapStore</name>
@@ -116,6 +116,14 @@
   </build>
 
   <profiles>
+    <!-- local-postgres's fixture of hand-made servers, which is not built where tests are left out (./grid). -->
+    <profile>
+      <id>fixture</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <!-- A server that is too old, for InspectionTest, and older versions of Hazelcast, for OtherHazelcastTest. -->
     <profile>
       <id>old-server</id>

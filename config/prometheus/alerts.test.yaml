@@ -92,3 +92,47 @@ tests:
           - exp_labels: {severity: warning, shard: shard-1}
             exp_annotations:
               summary: "1 % of the commits to shard-1 take over 1.9s: its disks or its network are slow"
+
+  - name: a single server misses neither standbys nor etcd, and a warning is told
+    interval: 5s
+    input_series:
+      - series: throughline_shard_standbys_streaming{member="member-1", shard="shard-1"}
+        values: 0x90
+      - series: throughline_shard_standbys_expected{member="member-1", shard="shard-1"}
+        values: 0x90
+      - series: throughline_shard_warning{member="member-1", shard="shard-1"}
+        values: 1x90
+    alert_rule_test:
+      - alertname: StandbyMissing
+        eval_time: 2m
+      - alertname: EtcdWithoutLeader
+        eval_time: 2m
+      - alertname: ShardWarning
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, shard: shard-1}
+            exp_annotations:
+              summary: "shard-1 takes writes although something is wrong; /health/ready and doctor say what"
+
+  - name: a feed that has stopped and an entry that differs are told
+    interval: 5s
+    input_series:
+      - series: throughline_feed_lag_seconds{member="member-1", shard="shard-1"}
+        values: 0+5x30
+      - series: throughline_feed_lag_seconds{member="member-1", shard="shard-2"}
+        values: 2x30
+      - series: throughline_feed_mismatches_total{member="member-1", shard="shard-2"}
+        values: 0x10 1x20
+    alert_rule_test:
+      - alertname: ChangeFeedLags
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, shard: shard-1}
+            exp_annotations:
+              summary: "changes by SQL on shard-1 are not seen at once, and no entries are kept; /health/ready says why"
+      - alertname: KeptEntryDiffered
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, shard: shard-2}
+            exp_annotations:
+              summary: "a write to shard-2 fired no trigger, so reads were out of date; a member's log has the key"

@@ -42,6 +42,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.shard }} takes no writes"
+      - alert: ShardWarning
+        expr: max by (shard) (throughline_shard_warning) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.shard }} takes writes although something is wrong; /health/ready and doctor say what"
       - alert: ShardWithoutPrimary
         # Where none of its nodes answers there is no patroni_primary to be summed.
         expr: sum by (shard) (patroni_primary) < 1 or max by (shard) (up{job="patroni"}) < 1
@@ -50,7 +56,8 @@ groups:
         annotations:
           summary: "{{ $labels.shard }} has no primary"
       - alert: StandbyMissing
-        expr: max by (shard) (throughline_shard_standbys_streaming) < 2
+        # With durability: provider or single, a shard is expected to have none.
+        expr: max by (shard) (throughline_shard_standbys_streaming) < 2 unless max by (shard) (throughline_shard_standbys_expected) == 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -63,7 +70,7 @@ groups:
         expr: sum by (shard) (increase(throughline_batch_degraded_total[5m])) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.shard }} committed while synchronous replication was not in force"
+          summary: "{{ $labels.shard }} committed a write that is less durable than throughline.yaml promises"
       - alert: StoresWait
         expr: sum by (shard) (throughline_queue_waiting{lane="write"}) > 5000
         for: 30s
@@ -76,6 +83,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "1 % of the commits to {{ $labels.shard }} take over {{ $value | humanizeDuration }}: its disks or its network are slow"
+      - alert: ChangeFeedLags
+        expr: max by (shard) (throughline_feed_lag_seconds) > 5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "changes by SQL on {{ $labels.shard }} are not seen at once, and no entries are kept; /health/ready says why"
+      - alert: KeptEntryDiffered
+        expr: sum by (shard) (increase(throughline_feed_mismatches_total[15m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "a write to {{ $labels.shard }} fired no trigger, so reads were out of date; a member's log has the key"
 
   - name: etcd
     rules:
@@ -86,7 +104,8 @@ groups:
         annotations:
           summary: "{{ $value }} of 3 etcd servers answer; with fewer than 2 no failover happens"
       - alert: EtcdWithoutLeader
-        expr: max(etcd_server_has_leader) < 1 or absent(etcd_server_has_leader)
+        # A grid on a managed or a single server has no etcd among Prometheus' targets.
+        expr: max(etcd_server_has_leader) < 1 or (absent(etcd_server_has_leader) and count(up{job="etcd"}) > 0)
         for: 15s
         labels: {severity: critical}
         annotations:

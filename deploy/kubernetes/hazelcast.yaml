@@ -80,8 +80,8 @@ hazelcast:
 
   serialization:
     # What Java serialization may make an object of: errors that members report to each other, collections, and
-    # nothing that could run code. Strings, JSON and bytes need none of this. Who puts entry processors or listeners of
-    # his own on the members' class path adds their package to the whitelist.
+    # nothing that could run code. Strings, JSON and bytes need none of this. To allow classes of your own, list their
+    # packages under allowed-packages in throughline.yaml. That opens this filter and the next one for them.
     java-serialization-filter:
       defaults-disabled: true
       blacklist:

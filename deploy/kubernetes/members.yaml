@@ -99,7 +99,6 @@ spec:
             - -XX:MaxRAMPercentage=60
             - -XX:+ExitOnOutOfMemoryError
             - -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
-            - -Djava.net.preferIPv4Stack=true
             # A name that isn't known yet is asked for again at once.
             - -Dsun.net.inetaddr.negative.ttl=0
             - -jar

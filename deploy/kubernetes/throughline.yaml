@@ -26,6 +26,7 @@ fallback:
   direct-timeout: 90s             # the same, for resilient clients
 
 undeclared-maps: refuse           # a misspelt map fails with the names that there are; memory: for plain caches beside the grid
+whole-map-calls: stored           # size, queries, iterators and clear see all rows
 
 maps:
   kv:

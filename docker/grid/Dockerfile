@@ -10,7 +10,8 @@ WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \
     mvn --batch-mode --no-transfer-progress -Dmaven.test.skip=true -pl bench -am package
-RUN install -d /jars && cp -r --parents grid-member/target/grid-member.jar grid-member/target/lib \
+# No container runs ./grid up, so its 95 MB of PostgreSQL stay out. For copied jars, Dockerfile.dockerignore sees to that.
+RUN rm bench/target/lib/embedded-postgres-binaries-* && install -d /jars && cp -r --parents grid-member/target/grid-member.jar grid-member/target/lib \
     bench/target/bench.jar bench/target/lib /jars
 
 FROM scratch AS jars-copied
@@ -28,12 +29,13 @@ RUN apt-get update \
     && groupadd --system --gid 904 throughline \
     && useradd --system --uid 904 --gid 904 --home-dir / --no-create-home --shell /usr/sbin/nologin throughline \
     && install -d /etc/throughline/secrets
-COPY docker/health docker/grid/members /usr/local/bin/
+COPY docker/health docker/grid/members docker/grid/grid /usr/local/bin/
 ENV LANG=C.UTF-8
 USER 904:904
 
 FROM java AS member
-COPY --from=jars /jars/grid-member/target /opt/throughline
+# The command line comes too. One COPY stores the libraries that both use only once.
+COPY --from=jars /jars/bench/target /jars/grid-member/target /opt/throughline/
 COPY docker/grid/run-member /usr/local/bin/
 ENTRYPOINT ["run-member"]
 

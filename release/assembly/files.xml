@@ -12,7 +12,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>../commands/target/lib</directory>
+      <directory>commands/target/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <excludes><exclude>*-darwin-*.jar</exclude></excludes>
       <fileMode>0644</fileMode>

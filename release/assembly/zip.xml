@@ -6,7 +6,7 @@
   <componentDescriptors><componentDescriptor>assembly/files.xml</componentDescriptor></componentDescriptors>
   <fileSets>
     <fileSet>
-      <directory>../commands/target/lib</directory>
+      <directory>commands/target/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <includes><include>*-darwin-*.jar</include></includes>
       <fileMode>0644</fileMode>

@@ -3,3 +3,9 @@ GRANT USAGE ON SCHEMA "${schema}" TO "${member_role}";
 GRANT SELECT ON "${schema}".grid, "${schema}".shard_map TO "${member_role}";
 -- A member is a writer among others: it registers, refreshes, fences and, a month later, forgets them.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".writer, "${schema}".writer_seen TO "${member_role}";
+-- Members add Compact schemas, and never delete one.
+GRANT SELECT, INSERT, UPDATE ON "${schema}".compact_schema TO "${member_role}";
+
+-- Members and resilient clients write to users' own tables with these.
+GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".row_guard TO "${member_role}";
+GRANT EXECUTE ON FUNCTION "${schema}".write_each, "${schema}".refuse_new_key TO "${member_role}";

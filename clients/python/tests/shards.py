@@ -1,5 +1,6 @@
 """The shards as SQL shows them."""
 
+from collections import defaultdict
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import timedelta
@@ -11,7 +12,7 @@ from hazelcast.partition import PartitionService
 from psycopg import sql
 
 # json is read as text: the driver would parse it, and the bytes are what counts.
-_VALUE = {"kv": "value", "documents": "value::text", "blobs": "value"}
+_VALUE = defaultdict(lambda: "value", documents="value::text")
 
 
 @dataclass(frozen=True)

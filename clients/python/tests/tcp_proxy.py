@@ -8,10 +8,12 @@ import threading
 class TcpProxy:
     """Listens on loopback."""
 
-    def __init__(self, server: str):
-        host, port = server.rsplit(":", 1)
-        self._server = (host, int(port))
-        self._listener = socket.create_server(("127.0.0.1", 0))
+    def __init__(self, server: str, ipv6: bool = False, port: int = 0):
+        self.lead_to(server)
+        self.connections = 0
+        self._host = "[::1]" if ipv6 else "127.0.0.1"
+        family = socket.AF_INET6 if ipv6 else socket.AF_INET
+        self._listener = socket.create_server((self._host.strip("[]"), port), family=family)
         self._lock = threading.Lock()
         self._sockets: set[socket.socket] = set()
         self._lost = threading.Event()
@@ -22,7 +24,12 @@ class TcpProxy:
 
     @property
     def address(self) -> str:
-        return "127.0.0.1:%d" % self._listener.getsockname()[1]
+        return f"{self._host}:{self._listener.getsockname()[1]}"
+
+    def lead_to(self, server: str) -> None:
+        """New connections go to this server."""
+        host, port = server.rsplit(":", 1)
+        self._server = (host, int(port))
 
     def __enter__(self) -> "TcpProxy":
         return self
@@ -31,7 +38,7 @@ class TcpProxy:
         self._closed = True
         # Accepting ends with a call.
         with contextlib.suppress(OSError):
-            socket.create_connection(self._listener.getsockname()).close()
+            socket.create_connection(self._listener.getsockname()[:2]).close()
         self._listener.close()
         self._lose()
 
@@ -70,6 +77,7 @@ class TcpProxy:
                     return
                 continue
             server = socket.create_connection(self._server)
+            self.connections += 1
             with self._lock:
                 self._sockets |= {client, server}
             if self._lost.is_set():

@@ -4,6 +4,7 @@ import itertools
 
 import pytest
 from throughline.attempt import Attempt, SentAttempt
+from throughline.commit_guard import Obstacle
 from throughline.copies import NEVER, Copies, DirectWrite, Verdict, forgotten_from, verdict
 from throughline.operation import Operation, Verb
 from throughline.settings import MapSettings, ValueFormat
@@ -19,7 +20,7 @@ def write(kind: Kind) -> DirectWrite:
 
 
 def reply(taken: bool = False, not_before: int = 0, column: str | None = None, guarded: bool = True) -> Reply:
-    return Reply(taken, not_before, column, (), NOW, guarded, replicated=True, warned=False)
+    return Reply(taken, not_before, column, (), NOW, Obstacle.NONE if guarded else Obstacle.NO_REPLICATION, False, True)
 
 
 VERDICTS = {
@@ -70,12 +71,12 @@ def test_what_a_row_remembers_shows_whether_it_may_have_forgotten(
 ):
     """Of an operation whose first copy was sent at 500,000."""
     column = "old" if kind is Kind.REPLACE else None
-    said = Reply(False, 0, column, attempts, NOW, guarded=True, replicated=True, warned=False)
+    said = Reply(False, 0, column, attempts, NOW, Obstacle.NONE, intercepted=False, durable=True)
     assert verdict(write(kind), said, NOW, 500_000, SKEW, must_be_guarded=True) is expected
 
 
 def test_nothing_is_forgotten_where_no_copy_may_have_arrived():
-    full = Reply(False, 0, "other", (2, NOW, 4, NOW, 6, NOW, 8, NOW), NOW, guarded=True, replicated=True, warned=False)
+    full = Reply(False, 0, "other", (2, NOW, 4, NOW, 6, NOW, 8, NOW), NOW, Obstacle.NONE, intercepted=False, durable=True)
     assert verdict(write(Kind.PUT), full, NOW, NEVER, SKEW, must_be_guarded=True) is Verdict.CHANGED
     assert forgotten_from(NEVER) == NEVER == (1 << 63) - 1
     assert forgotten_from(NOW) == NOW - 50

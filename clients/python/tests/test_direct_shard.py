@@ -127,6 +127,18 @@ def test_what_standbys_answer_is_what_the_primary_has_and_never_outdated(from_st
         assert time.monotonic() < until, "the standbys answer no more"
 
 
+def test_the_primary_reads_where_its_wal_functions_fail(from_standbys: Row, grid: GridUnderTest):
+    row = from_standbys
+    row.put("there")
+    with grid.superuser(SHARD) as superuser:
+        superuser.execute("REVOKE EXECUTE ON FUNCTION pg_current_wal_flush_lsn FROM PUBLIC")
+        try:
+            assert answers_of_standby(row.shard, row.settings.maps["kv"], row.key) is None
+            assert read_together(row, row.key, *(fresh_key() for _ in range(5)))[0].result() == "there"
+        finally:
+            superuser.execute("GRANT EXECUTE ON FUNCTION pg_current_wal_flush_lsn TO PUBLIC")
+
+
 def test_what_a_standby_lacks_is_read_on_the_primary(settings: Settings):
     """A delete may wait for its commit: the value would come back for whoever reads it on the primary next."""
     rows = {"deleted": "there still", "a": "outdated", "absent": None}
@@ -192,6 +204,20 @@ def test_an_operation_that_the_row_may_have_forgotten_is_not_written_again(row: 
         row.put(f"put {number}")
     assert row.send(mine, attempt).applied, "overwritten: it counts as written before the next put"
     assert shards.value("kv", row.key) == "put 3"
+
+
+def test_a_row_that_breaks_a_deferred_constraint_is_refused(row: Row, grid: GridUnderTest):
+    with grid.superuser(SHARD) as superuser:
+        superuser.execute(
+            "CREATE FUNCTION kv.too_late() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''too late''; END';"
+            " CREATE CONSTRAINT TRIGGER too_late AFTER INSERT ON kv.entries INITIALLY DEFERRED"
+            " FOR EACH ROW WHEN (new.value = 'deferred') EXECUTE FUNCTION kv.too_late()"
+        )
+        try:
+            with pytest.raises(throughline.RefusedError, match="too late"):
+                row.put("deferred")
+        finally:
+            superuser.execute("DROP FUNCTION kv.too_late CASCADE")
 
 
 @pytest.mark.parametrize("committed", [False, True])

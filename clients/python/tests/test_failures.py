@@ -6,8 +6,9 @@ import psycopg
 import pytest
 from psycopg.errors import PipelineAborted
 from psycopg.pq import TransactionStatus
-from throughline.connection import SocketTimeout, cause_of
+from throughline.connection import cause_of
 from throughline.failures import FailureKind
+from throughline.silence import SocketTimeout
 
 KINDS = {
     "23505": FailureKind.ROW,
@@ -49,9 +50,10 @@ def test_last_words_leave_the_commit_in_doubt(state: str):
         ("53100", TransactionStatus.INERROR, FailureKind.NOT_STORED),
         ("53100", TransactionStatus.UNKNOWN, FailureKind.MAYBE_STORED),
         ("57014", TransactionStatus.IDLE, FailureKind.MAYBE_STORED),
-        ("40001", TransactionStatus.IDLE, FailureKind.NOT_STORED),
-        ("25006", TransactionStatus.IDLE, FailureKind.NOT_STORED),
-        ("23514", TransactionStatus.IDLE, FailureKind.ROW),
+        ("42501", TransactionStatus.IDLE, FailureKind.MAYBE_STORED),
+        ("40P01", TransactionStatus.IDLE, FailureKind.MAYBE_STORED),
+        ("25006", TransactionStatus.INERROR, FailureKind.NOT_STORED),
+        ("23514", TransactionStatus.INERROR, FailureKind.ROW),
     ],
 )
 def test_what_can_fail_behind_a_commit_says_nothing_of_it(

@@ -35,7 +35,7 @@ class Member:
     def __init__(self, error: "Exception | None" = None):
         self._error = error
 
-    def set(self, key: str, value: Any) -> "Future[None]":
+    def set(self, key: str, value: Any, ttl_millis: int) -> "Future[None]":
         answer: "Future[None]" = Future()
         answer.set_exception(self._error)
         return answer
@@ -56,6 +56,10 @@ def fallbacks(settings: Settings, client: HazelcastClient) -> Iterator[Fallbacks
     fallbacks.close()
 
 
+def route_of(fallbacks: Fallbacks, verb: Verb, key: str) -> Route:
+    return fallbacks.route(verb, fallbacks.settings.maps["kv"], key)
+
+
 def put(fallbacks: Fallbacks, route: Route, error: Exception) -> ServedBy:
     member, overlay = Member(error), Overlay(5, lambda: 0.0)
     write = DirectWrite(Kind.PUT, route.operation, fallbacks.settings.maps["kv"], "v", None, 1000)
@@ -72,7 +76,7 @@ def test_a_refusal_after_the_partition_has_moved_is_asked_of_the_shard(
     fallbacks: Fallbacks, key: str, shards: Shards, code: str
 ):
     """The member that had it before may have stored it."""
-    route = fallbacks.route(Verb.PUT, "kv", key)
+    route = route_of(fallbacks, Verb.PUT, key)
     assert route.owner_is_the_same()
     with pytest.raises(throughline.RefusedError) as refused:
         put(fallbacks, route, refusal(code))
@@ -84,7 +88,7 @@ def test_a_refusal_after_the_partition_has_moved_is_asked_of_the_shard(
 
 
 def test_a_refusal_of_the_value_holds_wherever_the_partition_is(fallbacks: Fallbacks, key: str, shards: Shards):
-    moved = replace(fallbacks.route(Verb.PUT, "kv", key), member=uuid4())
+    moved = replace(route_of(fallbacks, Verb.PUT, key), member=uuid4())
     with pytest.raises(throughline.RefusedError) as refused:
         put(fallbacks, moved, refusal("VALUE_TOO_LARGE"))
     assert refused.value.code == "VALUE_TOO_LARGE"
@@ -100,8 +104,8 @@ def test_a_member_that_refuses_an_attempt_as_it_should_is_asked_again(
     fallbacks: Fallbacks, shards: Shards, error: Exception, is_well: bool
 ):
     keys = [fresh_key() for _ in range(6)]
-    member = fallbacks.route(Verb.PUT, "kv", keys[0]).member
-    routes = [replace(fallbacks.route(Verb.PUT, "kv", key), member=member) for key in keys]
+    member = route_of(fallbacks, Verb.PUT, keys[0]).member
+    routes = [replace(route_of(fallbacks, Verb.PUT, key), member=member) for key in keys]
     for route in routes:
         assert put(fallbacks, route, error) is ServedBy.SHARD
         shards.assert_written_directly("kv", route.operation.key, "v")
@@ -110,11 +114,11 @@ def test_a_member_that_refuses_an_attempt_as_it_should_is_asked_again(
 
 def test_an_attempt_of_a_wrong_clock_seals_nothing(fallbacks: Fallbacks, key: str, shards: Shards):
     """Its deadline may be minutes ahead; the direct write has the right one, as by then the shard has told the time."""
-    route = fallbacks.route(Verb.PUT, "kv", key)
+    route = route_of(fallbacks, Verb.PUT, key)
     put(fallbacks, route, refusal("CLOCK_SKEW"))
     (row,) = shards.rows("kv", key)
     assert row.not_before < route.shard.now() + 100
-    overtaken = fallbacks.route(Verb.PUT, "kv", fresh_key())
+    overtaken = route_of(fallbacks, Verb.PUT, fresh_key())
     put(fallbacks, overtaken, refusal("ATTEMPT_OVERTAKEN"))
     (row,) = shards.rows("kv", overtaken.operation.key)
     assert row.not_before > overtaken.shard.now() + 100
@@ -125,12 +129,12 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
     fallbacks: Fallbacks, grid: GridUnderTest, key: str, shards: Shards, shard_is_slow: bool
 ):
     invalidations = Invalidations(Member(), Overlay(5, lambda: 0.0), fallbacks.pauses)
-    route = fallbacks.route(Verb.REMOVE, "kv", key)
+    route = route_of(fallbacks, Verb.REMOVE, key)
 
     def remove() -> "Future[ServedBy]":
         write = DirectWrite(Kind.REMOVE, route.operation, fallbacks.settings.maps["kv"], None, None, 1000)
         overlay, timeouts = Overlay(5, lambda: 0.0), fallbacks.timeouts
-        return ResilientDecision(route, write, overlay, invalidations, timeouts, lambda _: ServedBy.SHARD).start()
+        return ResilientDecision(route, write, overlay, invalidations, timeouts, None, lambda *_: ServedBy.SHARD).start()
 
     remove().result(10)
     for _ in range(3):

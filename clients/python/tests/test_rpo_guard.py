@@ -1,5 +1,6 @@
 """What a client writes directly is on a quorum when it is acknowledged, whatever is done to the shard meanwhile."""
 
+import struct
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -95,8 +96,10 @@ def map(resilient: throughline.ResilientGrid, key: str) -> throughline.Resilient
 
 
 def test_while_replication_is_off_a_direct_write_is_refused_and_reads_go_on(
-    map: throughline.ResilientMap, replication: Replication, key: str, shards: Shards
+    open_resilient: Open, replication: Replication, key: str, shards: Shards
 ):
+    # A put that gives up on its member ends as unknown, and a member's first put can take longer than the usual 250 ms.
+    map = open_resilient(fallback={"cache-timeout": "30s"}).map("kv")
     map.put_if_absent(key, "before")
     with replication.waiting_for(""):
         for write in (
@@ -211,3 +214,96 @@ def test_whoever_chooses_availability_is_acknowledged_on_one_machine(
         assert map.remove(key) is ServedBy.SHARD
         assert map.put_if_absent(key, "on one machine") == Decision(True, None)
     assert shards.value("kv", key) == "on one machine"
+
+
+@contextmanager
+def altered(grid: GridUnderTest, change: str, undo: str) -> Iterator[None]:
+    with grid.superuser("shard-1") as superuser:
+        superuser.execute("SET synchronous_commit = 'local'")
+        superuser.execute(change)
+        try:
+            yield
+        finally:
+            superuser.execute(undo)
+
+
+@pytest.mark.parametrize("durability", ["provider", "single"])
+def test_without_standbys_a_write_needs_only_a_flush(
+    open_resilient: Open, grid: GridUnderTest, replication: Replication, key: str, shards: Shards, durability: str
+):
+    with replication.waiting_for(""):
+        assert open_resilient(durability=durability).map("kv").put_if_absent(key, "flushed").applied
+        role = "ALTER ROLE throughline IN DATABASE throughline"
+        with altered(grid, f"{role} SET synchronous_commit = off", f"{role} RESET synchronous_commit"):
+            map = open_resilient(durability=durability, write={"on-degraded": "warn"}).map("kv")
+            with pytest.raises(throughline.RefusedError, match="NOT_REPLICATED.*before it is on disk"):
+                map.replace(key, "flushed", "in memory")
+    assert shards.value("kv", key) == "flushed"
+
+
+def test_an_unlogged_table_takes_no_write(map: throughline.ResilientMap, grid: GridUnderTest, key: str, shards: Shards):
+    with (
+        altered(grid, "ALTER TABLE kv.entries SET UNLOGGED", "ALTER TABLE kv.entries SET LOGGED"),
+        pytest.raises(throughline.RefusedError, match="NOT_REPLICATED.*SET LOGGED"),
+    ):
+        map.put_if_absent(key, "lost")
+    assert shards.value("kv", key) is None
+
+
+@pytest.mark.parametrize("call", ["put", "put_if_absent"])
+@pytest.mark.parametrize("body", ["RETURN NULL", "NEW.value := 'another'; RETURN NEW"])
+def test_a_write_that_a_trigger_skips_or_changes_is_not_acknowledged(
+    open_resilient: Open, grid: GridUnderTest, key: str, body: str, call: str
+):
+    """A put goes through its member, and put_if_absent goes to the shard."""
+    map = open_resilient(fallback={"cache-timeout": "30s"}).map("kv")
+    trigger = f"""
+        CREATE FUNCTION kv.meddle() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN {body}; END$$;
+        CREATE TRIGGER meddle BEFORE INSERT OR UPDATE ON kv.entries FOR EACH ROW EXECUTE FUNCTION kv.meddle()"""
+    with (
+        altered(grid, trigger, "DROP FUNCTION kv.meddle() CASCADE"),
+        pytest.raises(throughline.UnknownOutcomeError, match="WRITE_ALTERED"),
+    ):
+        getattr(map, call)(key, "mine")
+
+
+def test_a_row_that_a_policy_hides_is_an_error(map: throughline.ResilientMap, grid: GridUnderTest, key: str):
+    map.put_if_absent(key, "there")
+    table = "ALTER TABLE kv.entries"
+    with (
+        altered(grid, f"{table} ENABLE ROW LEVEL SECURITY", f"{table} DISABLE ROW LEVEL SECURITY"),
+        pytest.raises(throughline.RefusedError, match="row-level security"),
+    ):
+        map.replace(key, "there", "next")
+
+
+@contextmanager
+def archiver(grid: GridUnderTest) -> Iterator[None]:
+    """Receives the WAL of shard-1 under the name "archiver", and reports all of it as flushed and nothing as replayed."""
+    with grid.superuser("shard-1") as superuser:
+        (position,) = superuser.execute("SELECT pg_current_wal_flush_lsn()::text").fetchone()
+        password = (grid.directory / "postgres" / "secrets" / "replicator.password").read_text().strip()
+        login = {"user": "replicator", "password": password, "replication": "true", "application_name": "archiver"}
+        with psycopg.connect(superuser.info.dsn, autocommit=True, **login) as connection:
+            stream = connection.pgconn
+            assert stream.exec_(f"START_REPLICATION {position}".encode()).status == psycopg.pq.ExecStatus.COPY_BOTH
+            everything = 1 << 62
+            stream.put_copy_data(struct.pack("!cqqqq?", b"r", everything, everything, 0, 0, False))
+            stream.flush()
+            state = "SELECT FROM pg_stat_replication WHERE application_name = 'archiver' AND sync_state = 'quorum'"
+            _await(lambda: superuser.execute(state).fetchone() is not None)
+            try:
+                yield
+            finally:
+                connection.close()
+
+
+def test_an_archiver_in_the_quorum_acknowledges_nothing(
+    map: throughline.ResilientMap, grid: GridUnderTest, replication: Replication, key: str, shards: Shards
+):
+    with replication.waiting_for("ANY 1 (*)"), archiver(grid):
+        assert map.put_if_absent(key, "beside standbys").applied
+        replication.set("ANY 1 (archiver)")
+        with pytest.raises(throughline.RefusedError, match="none of them can take over"):
+            map.replace(key, "beside standbys", "alone")
+    assert shards.value("kv", key) == "beside standbys"

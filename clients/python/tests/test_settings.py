@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 import throughline
 from throughline.server import conninfo
-from throughline.settings import Host, MapSettings, ReadFrom, Settings, ValueFormat
+from throughline.settings import Host, KeyFormat, MapSettings, ReadFrom, Settings, ValueFormat
+from throughline.table_settings import ColumnRule, UserTable
 
 from grid_under_test import GridUnderTest
 
@@ -33,7 +34,7 @@ def read(folder: Path, text: str) -> Settings:
 
 def test_what_is_not_there_has_the_defaults_of_the_members(tmp_path: Path):
     settings = read(tmp_path, GOOD)
-    assert (settings.partitions, settings.database, settings.user, settings.password) == (
+    assert (settings.partitions, settings.database, settings.user, settings.password.current()) == (
         271,
         "throughline",
         "throughline",
@@ -46,7 +47,7 @@ def test_what_is_not_there_has_the_defaults_of_the_members(tmp_path: Path):
     assert (settings.connections, settings.queue_limit, settings.max_clock_skew) == (4, 1000, 60)
     assert settings.refuse_degraded
     assert "secret" not in repr(settings)
-    for key in ("refresh-ahead: 0.8", "initial-load: all"):
+    for key in ("refresh-ahead: 0.8", "initial-load: all", "outside-writes: seen-at-once", "keep-for: 6h"):
         assert read(tmp_path, GOOD.replace("text}", f"text, {key}}}")) == settings  # of use to members only
 
 
@@ -54,6 +55,32 @@ def test_who_reads_the_rows_is_said_for_all_maps_or_for_one(tmp_path: Path):
     text = GOOD + "  documents: {value-format: json, read-from: any}\nread: {from: standby, lanes: 4}\n"
     maps = read(tmp_path, text).maps
     assert (maps["kv"].read_from, maps["documents"].read_from) == (ReadFrom.STANDBY, ReadFrom.ANY)
+
+
+@pytest.mark.parametrize("key_format", KeyFormat)
+def test_a_map_names_its_key_format(tmp_path: Path, key_format: KeyFormat):
+    text = GOOD.replace("{value", f"{{key-format: {key_format.value}, value")
+    assert read(tmp_path, text).maps["kv"].key_format is key_format
+
+
+def test_a_map_may_name_a_table_of_the_user(tmp_path: Path):
+    text = """\
+  Plain Customers: {table: customers}
+  orders:
+    table: sales.orders
+    shard: shard-1
+    key-column: number
+    read-only: true
+    allow-inserts: true
+    value-format: columns
+    type-name: Order
+    columns: {total: {field: sum, read-only: true}, secret: {omit: true}}
+"""
+    maps = read(tmp_path, GOOD + text).maps
+    rules = (ColumnRule("total", "sum", read_only=True), ColumnRule("secret", "secret", omit=True))
+    assert maps["Plain Customers"].user_table == UserTable("customers", "shard-1")
+    assert maps["orders"].user_table == UserTable("sales.orders", "shard-1", "number", True, True, True, rules)
+    assert maps["kv"].user_table is None
 
 
 def test_the_file_of_the_repository_can_be_read(tmp_path: Path):
@@ -73,9 +100,9 @@ def test_the_servers_certificate_is_verified_as_the_file_says(tmp_path: Path):
     certificate = tmp_path / "ca.pem"
     certificate.write_text("")
     settings = read(tmp_path, GOOD + "connections: {tls: verify-full, root-certificate: ca.pem}\n")
-    said = conninfo(settings, settings.shards["shard-1"], "read-write")
+    said = conninfo(settings, settings.shards["shard-1"][0])
     assert "sslmode=verify-full" in said and f"sslrootcert={certificate}" in said
-    assert "sslmode=prefer" in conninfo(read(tmp_path, GOOD), settings.shards["shard-1"], "read-write")
+    assert "sslmode=prefer" in conninfo(read(tmp_path, GOOD), settings.shards["shard-1"][0])
 
 
 FAULTS = {
@@ -92,6 +119,10 @@ FAULTS = {
     "no time to send again": (
         GOOD + "fallback: {direct-timeout: 5s}\n",
         ["fallback.direct-timeout: is 5s, which isn't longer than connections.socket-timeout"],
+    ),
+    "an unknown key format": (
+        GOOD.replace("{value", "{key-format: short, value"),
+        ["line 5, maps.kv.key-format: is short where one of text, long, integer, uuid, any"],
     ),
     "no format": (GOOD.replace("text", "xml"), ["line 5, maps.kv.value-format: is xml where one of text, json, binary"]),
     "no such variable": (GOOD.replace("PASSWORD_OF", "NO_PASSWORD_OF"), ["database.password-env: the environment has no NO_"]),
@@ -141,9 +172,9 @@ def test_a_password_that_others_can_read_is_refused(tmp_path: Path):
         read(tmp_path, text)
     assert "a secret" not in str(error.value)
     os.chmod(password, 0o600)
-    assert read(tmp_path, text).password == "a secret"
+    assert read(tmp_path, text).password.current() == "a secret"
     password.write_text("a secret\r\n", encoding="utf-8-sig")
-    assert read(tmp_path, text).password == "a secret"
+    assert read(tmp_path, text).password.current() == "a secret"
 
 
 def test_a_file_that_is_not_there_is_said_so(tmp_path: Path):
@@ -167,3 +198,12 @@ def written(folder: Path, text: str) -> Path:
     file = folder / "throughline.yaml"
     file.write_text(text)
     return file
+
+
+def test_entry_ttl_at_the_top_is_the_default_of_every_map(tmp_path: Path):
+    more = "  plain: {value-format: text, entry-ttl: memory}\nentry-ttl: row\nundeclared-maps: store\n"
+    settings = read(tmp_path, GOOD + more)
+
+    assert [settings.map(name).rows_expire for name in ("kv", "plain", "undeclared")] == [True, False, True]
+    with pytest.raises(throughline.SettingsError, match="entry-ttl"):
+        read(tmp_path, GOOD + "entry-ttl: rows\n")

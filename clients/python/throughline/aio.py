@@ -7,6 +7,8 @@ from typing import Callable, Dict, Generic, Iterable, Mapping, TypeVar
 
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
+from throughline.rows import K
+from throughline.time_to_live import Ttl
 from throughline.workers import on_new_thread
 
 V = TypeVar("V")
@@ -32,31 +34,31 @@ class AsyncResilientMap(Generic[V]):
     def name(self) -> str:
         return self._operations.settings.name
 
-    async def put(self, key: str, value: V) -> ServedBy:
-        return await asyncio.wrap_future(self._operations.put(key, value))
+    async def put(self, key: object, value: V, ttl: Ttl = None) -> ServedBy:
+        return await asyncio.wrap_future(self._operations.put(key, value, ttl))
 
-    async def get(self, key: str) -> Reading[V]:
+    async def get(self, key: object) -> Reading[V]:
         return await asyncio.wrap_future(self._operations.get(key))
 
-    async def remove(self, key: str) -> ServedBy:
+    async def remove(self, key: object) -> ServedBy:
         return await asyncio.wrap_future(self._operations.remove(key))
 
-    async def put_if_absent(self, key: str, value: V) -> Decision[V]:
-        return await asyncio.wrap_future(self._operations.put_if_absent(key, value))
+    async def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> Decision[V]:
+        return await asyncio.wrap_future(self._operations.put_if_absent(key, value, ttl))
 
-    async def replace(self, key: str, expected: V, value: V) -> Decision[V]:
+    async def replace(self, key: object, expected: V, value: V) -> Decision[V]:
         return await asyncio.wrap_future(self._operations.replace(key, expected, value))
 
-    async def put_all(self, entries: Mapping[str, V]) -> Dict[str, ServedBy]:
+    async def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         return await _aside(partial(self._operations.put_all, dict(entries)))
 
-    async def get_all(self, keys: Iterable[str]) -> Dict[str, Reading[V]]:
+    async def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
         return await _aside(partial(self._operations.get_all, list(keys)))
 
-    async def put_each(self, entries: Mapping[str, V]) -> Dict[str, Outcome[ServedBy]]:
+    async def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
         return await _aside(partial(self._operations.put_each, dict(entries)))
 
-    async def get_each(self, keys: Iterable[str]) -> Dict[str, Outcome[Reading[V]]]:
+    async def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
         return await _aside(partial(self._operations.get_each, list(keys)))
 
     def __repr__(self) -> str:

@@ -9,10 +9,14 @@ from typing import Any, NoReturn
 
 from hazelcast.errors import HazelcastSerializationError
 from hazelcast.serialization.api import ObjectDataInput, ObjectDataOutput, StreamSerializer
+from hazelcast.serialization.data import Data
 
 # Of the envelope, on every client and member.
 TYPE_ID = 1_953_000_001
-_VERSION = 1
+
+# Version 1 holds an object, which the member deserializes. Version 2 holds the bytes of a value of the format `any`.
+_WITH_OBJECT = 1
+_WITH_BYTES = 2
 
 
 @dataclass(frozen=True)
@@ -56,16 +60,22 @@ class AttemptEnvelope:
 
 class AttemptSerializer(StreamSerializer):
     def write(self, out: ObjectDataOutput, obj: AttemptEnvelope) -> None:
-        out.write_byte(_VERSION)
+        is_serialized = isinstance(obj.value, Data)
+        out.write_byte(_WITH_BYTES if is_serialized else _WITH_OBJECT)
         out.write_long(obj.attempt.deadline)
         out.write_long(obj.attempt.id)
-        out.write_object(obj.value)
+        if is_serialized:
+            out.write_byte_array(obj.value.buffer)
+        else:
+            out.write_object(obj.value)
 
     def read(self, inp: ObjectDataInput) -> Any:
         """The plain value. No member sends envelopes."""
-        inp.read_byte()
+        version = inp.read_byte()
         inp.read_long()
         inp.read_long()
+        if version == _WITH_BYTES:
+            return Data(inp.read_byte_array())  # type: ignore[no-untyped-call]
         return inp.read_object()
 
     def get_type_id(self) -> int:

@@ -1,14 +1,20 @@
 """One connection to a server of a shard, with a bound to its silence."""
 
 import time
+from contextlib import suppress
 from typing import Any, Dict, Generator, List, Optional, Sequence, TypeVar
 
 import psycopg
 from psycopg import sql
+from psycopg.conninfo import conninfo_attempts, conninfo_to_dict, make_conninfo
 from psycopg.rows import TupleRow
 
 from throughline import statements
+from throughline.pooler import refuse_unless_session
+from throughline.search import Search
 from throughline.server import Server
+from throughline.settings import Host
+from throughline.silence import SocketTimeout, bounded
 
 R = TypeVar("R")
 
@@ -16,10 +22,6 @@ _READ_ONLY = "25006"
 
 # Where PostgreSQL waits.
 _SYNCREP = "syncrep.c"
-
-
-class SocketTimeout(psycopg.OperationalError):
-    """The server was silent for too long. What was sent may still run."""
 
 
 class ShardConnection(psycopg.Connection[TupleRow]):
@@ -37,19 +39,52 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     def connect(cls, conninfo: str = "", *, server: Server, **parameters: Any) -> "ShardConnection":  # type: ignore[override]
         """It is asked first whose shard it is and what time it has."""
         try:
-            connection = super().connect(conninfo, autocommit=True, prepare_threshold=None, **parameters)
-            connection.server = server
+            search = Search(server.hosts, lambda host: cls._open(server, host, parameters))
+            host, connection = search.run(server.likely)
+            server.likely = host
             connection.opened = time.monotonic()
             connection.add_notice_handler(connection._noticed)
-            connection._verify()
+            connection._verify(host)
         except psycopg.Error as failure:
             server.failure = failure
             raise
         server.failure = None
         return connection
 
-    def _verify(self) -> None:
+    @classmethod
+    def _open(cls, server: Server, host: Host, parameters: Dict[str, Any]) -> "ShardConnection":
+        """Connects to the first address of this host that has the wanted role. One name may stand for several servers."""
+        *others, last = (make_conninfo("", **each) for each in conninfo_attempts(conninfo_to_dict(server.conninfo(host))))
+        for conninfo in others:
+            with suppress(psycopg.Error):
+                return cls._open_address(server, host, conninfo, parameters)
+        return cls._open_address(server, host, last, parameters)
+
+    @classmethod
+    def _open_address(cls, server: Server, host: Host, conninfo: str, parameters: Dict[str, Any]) -> "ShardConnection":
+        connection = super().connect(conninfo, autocommit=True, prepare_threshold=None, **parameters)
+        connection.server = server
         try:
+            server.check_role(connection.execute(statements.ROLE).fetchone())
+            server.check_timeline((host.name, host.port), connection._timeline)
+        except psycopg.Error:
+            connection.close()
+            raise
+        return connection
+
+    def _timeline(self) -> int:
+        """Returns 0 if the server does not tell. Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions."""
+        try:
+            (timeline,) = self.execute(statements.TIMELINE).fetchone() or (0,)
+        except psycopg.Error:
+            if self.closed:
+                raise
+            return 0
+        return int(timeline)
+
+    def _verify(self, host: Host) -> None:
+        try:
+            refuse_unless_session(self, self.server.conninfo(host))
             self.execute(statements.SESSION)
             asked = time.monotonic()
             row = self.execute(statements.WHOSE_SHARD_AND_CLOCK).fetchone()
@@ -85,7 +120,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         if server is None:
             return super().wait(gen, *args, **kwargs)
         try:
-            return super().wait(_bounded(gen, server.socket_timeout), *args, **kwargs)
+            return super().wait(bounded(gen, server.socket_timeout), *args, **kwargs)
         except SocketTimeout:
             self.close()
             raise
@@ -107,20 +142,3 @@ def cause_of(aborted: psycopg.Error) -> psycopg.Error:
     """What a query after the one that failed is told says nothing."""
     cause = aborted.__context__
     return cause_of(cause) if isinstance(cause, psycopg.Error) else aborted
-
-
-def _bounded(gen: Generator[Any, Any, R], seconds: float) -> Generator[Any, Any, R]:
-    """What drives it wakes it ten times a second with nothing in hand."""
-    deadline = time.monotonic() + seconds
-    try:
-        wanted = next(gen)
-        while True:
-            ready = yield wanted
-            if ready:
-                deadline = time.monotonic() + seconds
-            elif time.monotonic() > deadline:
-                raise SocketTimeout(f"no answer within {seconds:g} s (connections.socket-timeout)")
-            wanted = gen.send(ready)
-    except StopIteration as done:
-        result: R = done.value
-        return result

@@ -1,11 +1,13 @@
 """The copies of one operation that were sent, and what the row's answer to one of them means. Pure."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import Optional, Tuple
 
 from throughline.attempt import SentAttempt
+from throughline.commit_guard import Obstacle
 from throughline.operation import Operation
+from throughline.row_documents import RowFields
 from throughline.rows import Column
 from throughline.settings import MapSettings
 from throughline.statements import Kind, Reply
@@ -28,6 +30,8 @@ class DirectWrite:
         value: None for a REMOVE and nothing else.
         expected: what a REPLACE replaces; None for all else.
         id: of the operation, random, odd where a condition decides: the row takes it once, however often it is sent.
+        ttl_millis: the entry's time to live; 0 if it is permanent.
+        fields: what the value writes in a user's table.
     """
 
     kind: Kind
@@ -36,6 +40,8 @@ class DirectWrite:
     value: Optional[Column]
     expected: Optional[Column]
     id: int
+    ttl_millis: int = 0
+    fields: RowFields = field(default_factory=RowFields)
 
 
 class Copies:
@@ -90,7 +96,9 @@ class Verdict(Enum):
     FORGOTTEN = auto()
     """An earlier copy may have been taken, and forgotten since."""
     NOT_REPLICATED = auto()
-    """Synchronous replication is not in force, so nothing was written."""
+    """The write would not have been durable, so nothing was written."""
+    ALTERED = auto()
+    """A trigger or a rule has skipped or changed it."""
 
 
 def verdict(
@@ -98,17 +106,31 @@ def verdict(
 ) -> Verdict:
     """Takes when the first copy was sent that may have been taken; NEVER where there is none."""
     if reply.taken:
-        return Verdict.WRITTEN
-    if must_be_guarded and not reply.guarded:
+        # If an earlier copy was taken, other writes may have followed it.
+        taken_now = reply.not_before == deadline
+        return Verdict.ALTERED if taken_now and _is_altered(write, reply) else Verdict.WRITTEN
+    if must_be_guarded and reply.obstacle is not Obstacle.NONE:
         return Verdict.NOT_REPLICATED
     if deadline > reply.now + max_skew:
         return Verdict.AHEAD
     if reply.not_before >= deadline:
         return Verdict.OVERTAKEN
     if _may_be_forgotten(reply.attempts, first_sent):
-        counts = not write.kind.conditional and _overwritten(reply.attempts, first_sent)
+        # A later put to a user's table may have left this one's columns as they were.
+        counts = not write.kind.conditional and write.map.shape is None and _overwritten(reply.attempts, first_sent)
         return Verdict.WRITTEN if counts else Verdict.FORGOTTEN
-    return Verdict.CHANGED if _holds(write, reply.column) else Verdict.CONDITION_FAILED
+    if not _holds(write, reply.column):
+        return Verdict.CONDITION_FAILED
+    # In a user's table, an AFTER trigger can undo a write too.
+    skipped = reply.intercepted or (write.map.shape is not None and not write.kind.conditional)
+    return Verdict.ALTERED if skipped else Verdict.CHANGED
+
+
+def _is_altered(write: DirectWrite, reply: Reply) -> bool:
+    """The row of a user's table is expected to differ from the value."""
+    if write.map.shape:
+        return write.value is not None and reply.column is None
+    return reply.intercepted and reply.column != write.value
 
 
 def forgotten_from(first_sent: int) -> int:

@@ -7,6 +7,7 @@ from typing import Optional, Union
 import psycopg
 from psycopg.pq import TransactionStatus
 
+from throughline.commit_guard import Obstacle
 from throughline.errors import RefusedError, UnknownOutcomeError
 from throughline.lock_holders import LockHolders
 from throughline.operation import Operation
@@ -15,9 +16,6 @@ _CONNECTION_LOST = frozenset({"57P01", "57P02", "57P05", "40003"})
 
 # read-only (a standby), transaction rollback, out of resources, lock not available, operator, system error
 _PASSING_CLASSES = frozenset({"25", "40", "53", "55", "57", "58"})
-
-# Those of them that can strike any statement, also the one behind a COMMIT.
-_ANYWHERE = frozenset({"53", "55", "57", "58"})
 
 # They end the connection. A server that can't write its WAL says so with an ordinary state (53100, 58030, 42501 on a disk that
 # has become read-only), and crashes: by then the commit record may be on the disk.
@@ -49,12 +47,10 @@ class FailureKind(Enum):
     def of_write(failure: psycopg.Error, transaction: TransactionStatus) -> "FailureKind":
         """Of a transaction that was sent together with its COMMIT and a statement behind that.
 
-        While the server has it open, as a failed one, the COMMIT has not run.
+        The SQLSTATE doesn't say which statement failed, and the one behind the COMMIT can fail with any state. The only proof
+        that nothing was stored is a transaction that the server still holds open as failed.
         """
-        kind = FailureKind.of(failure)
-        if kind is not FailureKind.NOT_STORED or transaction == TransactionStatus.INERROR:
-            return kind
-        return FailureKind.MAYBE_STORED if (failure.sqlstate or "")[:2] in _ANYWHERE else kind
+        return FailureKind.of(failure) if transaction == TransactionStatus.INERROR else FailureKind.MAYBE_STORED
 
 
 class RowLocked(Exception):
@@ -72,6 +68,7 @@ class Patience:
     Attributes:
         others_wait: behind it, so that it must not wait for a locked row.
         met_lock_without_holder: it has met a lock whose holder was not to be found.
+        met_duplicate: it has met a unique violation.
     """
 
     def __init__(self, operation: Operation, seconds: float):
@@ -82,6 +79,7 @@ class Patience:
         self._locked_since = 0.0
         self.others_wait = False
         self.met_lock_without_holder = False
+        self.met_duplicate = False
 
     def note(self, failure: Optional[psycopg.Error]) -> None:
         if isinstance(failure, psycopg.errors.LockNotAvailable) and not isinstance(self._last, type(failure)):
@@ -138,12 +136,14 @@ class Patience:
             "Read the key to see.",
         )
 
-    def not_replicated(self, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
-        return self._failed(
-            may_be_stored,
-            "NOT_REPLICATED",
-            "the shard's synchronous replication is off, so an acknowledged write would be on one machine only",
-            "Set synchronous_standby_names again, and synchronous_commit to on, or choose write.on-degraded: warn.",
+    def not_replicated(self, obstacle: Obstacle, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+        return self._failed(may_be_stored, "NOT_REPLICATED", *obstacle.value)
+
+    def altered(self) -> UnknownOutcomeError:
+        return self._operation.unknown(
+            "WRITE_ALTERED",
+            "its row does not hold what was written, and its table has a trigger or a rule that can skip or change a write",
+            "Read the key to see what is stored. Drop the trigger or rule, or make it raise an error instead.",
         )
 
     def on_one_machine(self) -> UnknownOutcomeError:

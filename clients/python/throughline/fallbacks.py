@@ -3,17 +3,19 @@
 import os
 import time
 from dataclasses import dataclass
-from typing import List, Mapping, Optional
+from typing import Callable, List, Mapping, Optional
 from uuid import UUID
 
 from hazelcast.partition import PartitionService
 
 from throughline.breaker import Breaker, Breakers, Work
+from throughline.errors import RefusedError
 from throughline.invalidations import PAUSE_SECONDS
 from throughline.lane import Lane
 from throughline.operation import Operation, Verb
 from throughline.overlay import Overlay
-from throughline.settings import Settings
+from throughline.rows import Key, KeyType
+from throughline.settings import MapSettings, Settings
 from throughline.shard import DirectShard
 from throughline.side_by_side import Pace
 from throughline.timeouts import Timeouts
@@ -61,17 +63,12 @@ class Fallbacks:
         self._process = os.getpid()
         self._closed = False
 
-    def route(self, verb: Verb, map: str, key: str) -> Route:
+    def route(self, verb: Verb, map: MapSettings, key: Key) -> Route:
         """Raises RefusedError where this client can do nothing any more."""
-        partition = self._partitions.get_partition_id(key)
-        shard = self._owners[partition]
-        operation = Operation(verb, map, key, partition, shard)
-        if self._closed:
-            raise operation.refused("CLIENT_CLOSED", "this client has been closed", "Open another.")
-        if os.getpid() != self._process:
-            # Without its threads it would wait for ever.
-            what = f"this client was opened by process {self._process}, from which this one was forked"
-            raise operation.refused("CLIENT_CLOSED", what, "Open one in each process.")
+        partition = self._partitions.get_partition_id(KeyType.of(map).cached(key))
+        shard = map.user_table.shard if map.user_table else self._owners[partition]
+        operation = Operation(verb, map.name, key, partition, shard)
+        self.refuse_if_closed(operation.refused)
         return Route(
             operation,
             self.shards[shard],
@@ -80,6 +77,15 @@ class Fallbacks:
             self._partitions,
             self._partitions.get_partition_owner(partition),
         )
+
+    def refuse_if_closed(self, refusal: Callable[[str, str, str], RefusedError]) -> None:
+        """Takes what makes the error of a code, what happened and the way out."""
+        if self._closed:
+            raise refusal("CLIENT_CLOSED", "this client has been closed", "Open another.")
+        if os.getpid() != self._process:
+            # Without its threads it would wait for ever.
+            what = f"this client was opened by process {self._process}, from which this one was forked"
+            raise refusal("CLIENT_CLOSED", what, "Open one in each process.")
 
     def close(self) -> None:
         """What waits for the cache goes to its shard, and what is under way there ends first."""

@@ -1,10 +1,12 @@
 """A grid as an application uses it that must not wait for a slow member."""
 
+import threading
 from os import PathLike
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Callable, Dict, Optional, Sequence, Type, Union
 
 from hazelcast.client import HazelcastClient
+from hazelcast.proxy.map import Map
 from hazelcast.serialization.api import StreamSerializer
 
 from throughline.aio import AsyncResilientMap
@@ -14,8 +16,10 @@ from throughline.fallback_reports import FallbackReports
 from throughline.fallbacks import Fallbacks
 from throughline.map_operations import MapOperations
 from throughline.resilient_map import ResilientMap
+from throughline.serialization import Serialization
 from throughline.settings import Settings
 from throughline.shard_map import owners_of_partitions
+from throughline.table_lookup import look_up
 
 if TYPE_CHECKING:
     from prometheus_client import CollectorRegistry
@@ -85,6 +89,12 @@ class ResilientGrid:
         owns_client: bool,
         registry: "Optional[CollectorRegistry]" = None,
     ):
+        self._serialization = Serialization(client)
+        if not self._serialization.is_big_endian:
+            raise SettingsError(
+                "the Hazelcast client serializes in little-endian order, so its keys would be written to the wrong shards."
+                " Remove is_big_endian=False from its configuration."
+            )
         count = client.partition_service.get_partition_count()
         if count != settings.partitions:
             raise SettingsError(f"{settings.file}: partitions is {settings.partitions}, and the members have {count}")
@@ -92,11 +102,12 @@ class ResilientGrid:
         self._client = client
         self._owns_client = owns_client
         self._fallbacks = Fallbacks(settings, client.partition_service, owners)
+        self._maps: Dict[str, MapOperations[Any]] = {}
+        self._lock = threading.Lock()
         try:
-            self._maps = {
-                name: MapOperations[Any](self._fallbacks, map_settings, client.get_map(name))
-                for name, map_settings in settings.maps.items()
-            }
+            for name, declared in settings.maps.items():
+                if not declared.shares_table and not declared.user_table:
+                    self._operations(name)
             self._withdraw_metrics = _register(self._fallbacks, registry) if registry else lambda: None
         except BaseException:
             # Such as a registry with the metrics of another grid. Nobody else could end its threads.
@@ -123,7 +134,11 @@ class ResilientGrid:
         return self._client
 
     def map(self, name: str) -> ResilientMap[Any]:
-        """Raises SettingsError for a map that throughline.yaml doesn't name."""
+        """Raises SettingsError for a map that throughline.yaml doesn't declare.
+
+        The first call for a map of a pattern waits for a member, which creates the map. The first call for a map on a table
+        of yours also asks its shard for the table's columns.
+        """
         return ResilientMap(self._operations(name))
 
     def async_map(self, name: str) -> AsyncResilientMap[Any]:
@@ -131,10 +146,16 @@ class ResilientGrid:
         return AsyncResilientMap(self._operations(name))
 
     def _operations(self, name: str) -> MapOperations[Any]:
-        operations = self._maps.get(name)
-        if operations is None:
-            raise SettingsError(f"{self._settings.file} has no map {name}; it has {', '.join(self._maps)}")
-        return operations
+        if name not in self._maps:
+            settings = self._settings.map(name)
+            if settings.user_table:
+                settings = look_up(self._settings, settings, settings.user_table)
+            proxy: Map[Any, Any] = self._client.get_map(name)
+            # A map must have one overlay, or this client could miss its own writes.
+            with self._lock:
+                if name not in self._maps:
+                    self._maps[name] = MapOperations(self._fallbacks, settings, proxy, self._serialization)
+        return self._maps[name]
 
     def close(self) -> None:
         """Ends what is under way at the shards, then closes every connection."""

@@ -4,12 +4,13 @@ import logging
 import threading
 import time
 from concurrent.futures import Future
-from typing import Any, Callable
+from typing import Callable
 
 from hazelcast.future import Future as CacheFuture
-from hazelcast.proxy.map import Map
 
+from throughline.cache import Cache
 from throughline.overlay import Overlay
+from throughline.rows import Key
 from throughline.timeouts import Timeouts
 
 PAUSE_SECONDS = 1.0
@@ -34,7 +35,7 @@ class Invalidations:
     """
 
     def __init__(
-        self, cache: "Map[str, Any]", overlay: Overlay, pauses: Timeouts, clock: Callable[[], float] = time.monotonic
+        self, cache: Cache, overlay: Overlay, pauses: Timeouts, clock: Callable[[], float] = time.monotonic
     ):
         self._cache = cache
         self._overlay = overlay
@@ -43,7 +44,7 @@ class Invalidations:
         self._lock = threading.Lock()
         self._unanswered = 0
 
-    def of(self, key: str) -> "Future[None]":
+    def of(self, key: Key) -> "Future[None]":
         """From now on this client reads the key from its shard. Ends when the cache has been told, or never could be."""
         told: "Future[None]" = Future()
         with self._lock:
@@ -58,24 +59,24 @@ class Invalidations:
             self._tell(key, self._clock() + _PATIENCE_SECONDS, told)
         return told
 
-    def _tell(self, key: str, until: float, told: "Future[None]") -> None:
+    def _tell(self, key: Key, until: float, told: "Future[None]") -> None:
         try:
             self._cache.evict(key).add_done_callback(lambda answer: self._answered(key, until, told, answer))
         except Exception:
             self._again(key, until, told)
 
-    def _answered(self, key: str, until: float, told: "Future[None]", answer: "CacheFuture[bool]") -> None:
+    def _answered(self, key: Key, until: float, told: "Future[None]", answer: "CacheFuture[bool]") -> None:
         if answer.is_success():
             self._end(key, told)
         else:
             self._again(key, until, told)
 
-    def _again(self, key: str, until: float, told: "Future[None]") -> None:
+    def _again(self, key: Key, until: float, told: "Future[None]") -> None:
         if self._clock() >= until or not self._pauses.start(lambda: self._tell(key, until, told)):
             _log.debug("no member has taken the eviction of a key of %s", self._cache.name)
             self._end(key, told)
 
-    def _end(self, key: str, told: "Future[None]") -> None:
+    def _end(self, key: Key, told: "Future[None]") -> None:
         self._overlay.evict_answered(key)
         with self._lock:
             self._unanswered -= 1

@@ -8,6 +8,7 @@ from typing import Any
 import psycopg
 
 from throughline import statements
+from throughline.rows import Key
 from throughline.settings import MapSettings
 
 
@@ -42,9 +43,9 @@ class LockHolders:
         return f"Commit or roll back there, or end it as a role that may: {ends}."
 
 
-def lock_holders(connection: psycopg.Connection[Any], map: MapSettings, key: str, waited: float) -> LockHolders:
+def lock_holders(connection: psycopg.Connection[Any], map: MapSettings, key: Key, waited: float) -> LockHolders:
     """Takes for how many seconds the row has been locked."""
-    parameters: dict[str, Any] = {"key": key, "waited": waited, "locker": ""}
+    parameters: dict[str, Any] = {"map": map.name, "key": key, "keys": [key], "waited": waited, "locker": ""}
     try:
         row = connection.execute(statements.locker(map), parameters).fetchone()
         parameters["locker"] = row[0] if row else ""
@@ -57,7 +58,8 @@ def lock_holders(connection: psycopg.Connection[Any], map: MapSettings, key: str
         found = of_table if is_of_table else of_row if is_of_row else others
         found.append((session[0], _words(*session), session[-1]))
     if of_table:
-        return LockHolders(f'table "{map.schema}".entries', tuple(of_table))
+        table = map.shape.name if map.shape else f'"{map.schema}".entries'
+        return LockHolders(f"table {table}", tuple(of_table))
     return LockHolders("its row", tuple(of_row or others))
 
 

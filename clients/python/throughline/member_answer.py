@@ -20,6 +20,9 @@ _REFUSALS = frozenset(
         "VALUE_TEXT_INVALID",
         "VALUE_JSON_INVALID",
         "ENVELOPE_INVALID",
+        "ROW_DAMAGED",
+        "SCHEMA_MISSING",
+        "EXPIRY_UNSUPPORTED",
     }
 )
 _REFUSALS_BY_ONE_MEMBER = frozenset({"DATABASE_REFUSED", "OVERLOADED", "SHARD_UNAVAILABLE", "NOT_REPLICATED"})
@@ -38,6 +41,8 @@ class Kind(Enum):
     """Another session has locked the row; this member has stored nothing, and is well."""
     AHEAD = auto()
     """This client's clock was ahead, so nothing was stored, and no copy could be sealed out with such a deadline."""
+    ALTERED = auto()
+    """A trigger or a rule has skipped or changed it. The shard could not tell that from a later write."""
     ASK_THE_SHARD = auto()
     """The shard itself has to say."""
 
@@ -47,6 +52,7 @@ _OF_CODES = {
     "ATTEMPT_REPEATED": Kind.WRITTEN,
     "ATTEMPT_OVERTAKEN": Kind.LATE,
     "CLOCK_SKEW": Kind.AHEAD,
+    "WRITE_ALTERED": Kind.ALTERED,
 }
 
 

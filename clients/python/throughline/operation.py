@@ -5,6 +5,7 @@ from enum import Enum
 from typing import Any
 
 from throughline.errors import RefusedError, UnknownOutcomeError
+from throughline.rows import Key
 
 _SHOWN_CHARACTERS = 80
 
@@ -19,7 +20,7 @@ class Verb(Enum):
 class Operation:
     verb: Verb
     map: str
-    key: str
+    key: Key
     partition: int
     shard: str
 
@@ -41,7 +42,10 @@ def named(verb: Verb, map: str, key: Any) -> str:
 
 def _shown(key: Any) -> str:
     """The key as an error shows it: on one line, cut when long."""
-    text = str(key)
+    try:
+        text = str(key)
+    except ValueError:  # Python refuses to print an int of more than 4,300 digits.
+        text = f"<{type(key).__name__}>"
     cut = "".join(c if c.isprintable() else _escaped(c) for c in text[:_SHOWN_CHARACTERS])
     return f"'{cut}…'" if len(text) > _SHOWN_CHARACTERS else f"'{cut}'"
 

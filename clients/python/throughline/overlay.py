@@ -3,6 +3,8 @@
 import threading
 from typing import Callable, Dict
 
+from throughline.rows import Key
+
 
 class Overlay:
     """Keys of one map, without values. Thread-safe.
@@ -16,10 +18,10 @@ class Overlay:
         self._clock = clock
         self._lock = threading.Lock()
         # In the order of their ends, as all stay equally long.
-        self._until: Dict[str, float] = {}
-        self._evicts: Dict[str, int] = {}
+        self._until: Dict[Key, float] = {}
+        self._evicts: Dict[Key, int] = {}
 
-    def __contains__(self, key: str) -> bool:
+    def __contains__(self, key: Key) -> bool:
         with self._lock:
             return key in self._evicts or self._until.get(key, 0.0) > self._clock()
 
@@ -34,23 +36,23 @@ class Overlay:
             now = self._clock()
             return len({key for key, until in self._until.items() if until > now} | self._evicts.keys())
 
-    def add(self, key: str) -> None:
+    def add(self, key: Key) -> None:
         with self._lock:
             self._add(key)
 
-    def evict_sent(self, key: str) -> None:
+    def evict_sent(self, key: Key) -> None:
         with self._lock:
             self._add(key)
             self._evicts[key] = self._evicts.get(key, 0) + 1
 
-    def evict_answered(self, key: str) -> None:
+    def evict_answered(self, key: Key) -> None:
         with self._lock:
             left = self._evicts.pop(key) - 1
             if left:
                 self._evicts[key] = left
             self._add(key)
 
-    def _add(self, key: str) -> None:
+    def _add(self, key: Key) -> None:
         now = self._clock()
         self._until.pop(key, None)
         self._until[key] = now + self._seconds

@@ -1,40 +1,81 @@
 """Reads the password of the database role, from a file that others can't read or from the environment."""
 
+from __future__ import annotations
+
+import logging
 import os
 import stat
+import threading
+from dataclasses import dataclass, field
 from pathlib import Path
 
 from throughline.settings_text import decoded
 from throughline.yaml_section import Section
 
+_log = logging.getLogger("throughline")
 
-def read_password(database: Section, folder: Path) -> str:
+
+@dataclass
+class Password:
+    """A password that follows its file, if it has one. Its repr doesn't show it. Thread-safe."""
+
+    _value: str = field(repr=False)
+    _file: Path | None = field(default=None, repr=False)
+    _reported: str = field(default="", repr=False, compare=False)
+    _lock: threading.Lock = field(default_factory=threading.Lock, repr=False, compare=False)
+
+    def current(self) -> str:
+        """A file that is being replaced can be missing or empty for a moment. The last usable password then stands in."""
+        if self._file is None:
+            return self._value
+        with self._lock:
+            try:
+                self._value = _content(self._file)
+                self._reported = ""
+            except ValueError as problem:
+                if str(problem) != self._reported:
+                    _log.warning("The password that was last read stays in use, because %s", problem)
+                    self._reported = str(problem)
+            return self._value
+
+
+def read_password(database: Section, folder: Path) -> Password:
     in_file, in_environment = database.has("password-file"), database.has("password-env")
     file = database.text("password-file", "")
     variable = database.text("password-env", "")
     if in_file == in_environment:
         database.problem("password-file", "exactly one of password-file and password-env is expected")
-        return ""
+        return Password("")
     return _from_file(database, folder / file) if in_file else _from_environment(database, variable)
 
 
-def _from_environment(database: Section, variable: str) -> str:
+def _from_environment(database: Section, variable: str) -> Password:
     password = os.environ.get(variable, "")
     if not password:
         database.problem("password-env", f"the environment has no {variable}")
-    return password
+    return Password(password)
 
 
-def _from_file(database: Section, file: Path) -> str:
+def _from_file(database: Section, file: Path) -> Password:
     try:
-        if _is_open_to_others(file):
-            database.problem("password-file", f"{file} can be read by others; chmod 600 {file}")
+        # The application may change its directory. Links stay unresolved, because Kubernetes replaces a secret by changing one.
+        return Password(_content(file), file.absolute())
+    except ValueError as problem:
+        database.problem("password-file", str(problem))
+        return Password("")
+
+
+def _content(file: Path) -> str:
+    """Raises ValueError with what is wrong with the file, and never with its content."""
+    try:
+        is_open = _is_open_to_others(file)
         password = decoded(file.read_bytes()).rstrip("\r\n")
     except (OSError, ValueError) as error:
-        database.problem("password-file", f"{file} can't be read: {error}")
-        return ""
+        raise ValueError(f"{file} can't be read: {error}") from None
+    if is_open:
+        raise ValueError(f"{file} can be read by others; chmod 600 {file}")
     if not password:
-        database.problem("password-file", f"{file} is empty")
+        raise ValueError(f"{file} is empty")
     return password
 
 

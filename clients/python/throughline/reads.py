@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 
 from throughline.failures import Patience
-from throughline.rows import Column
+from throughline.rows import Column, Key
 
 
 @dataclass(eq=False)
@@ -20,7 +20,7 @@ class Read:
         held_up: those that have met a locked table in this one's turn, itself among them: its next turn is theirs.
     """
 
-    key: str
+    key: Key
     patience: Patience
     found: Callable[[Column | None, float], None]
     fail: Callable[[BaseException], None]

@@ -1,20 +1,20 @@
 """One get: from the cache, or from the shard where the cache is slow or may be behind."""
 
 from concurrent.futures import Future
-from typing import Any, Callable, Generic, Optional, TypeVar
-
-from hazelcast.proxy.map import Map
+from typing import Any, Generic, Optional, TypeVar
 
 from throughline.breaker import Work
+from throughline.cache import Cache
 from throughline.cache_try import CacheTry
 from throughline.fallbacks import Route
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import Reading, ServedBy
 from throughline.overlay import Overlay
 from throughline.reads import Read
-from throughline.rows import Column
+from throughline.rows import Column, InvalidRow
 from throughline.running import Running
 from throughline.settings import MapSettings
+from throughline.stored_values import StoredValues, unreadable
 from throughline.timeouts import Timeouts
 
 V = TypeVar("V")
@@ -27,17 +27,17 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
         self,
         route: Route,
         settings: MapSettings,
-        cache: "Map[str, Any]",
+        cache: Cache,
         overlay: Overlay,
         timeouts: Timeouts,
-        value: Callable[[Any], Optional[V]],
+        values: StoredValues,
     ):
         super().__init__(route)
         self._settings = settings
         self._cache = cache
         self._overlay = overlay
         self._timeouts = timeouts
-        self._value = value
+        self._values = values
         self._breaker = route.breaker(Work.READ)
         self._key = route.operation.key
 
@@ -52,10 +52,14 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
 
     def answered(self, answer: Any) -> None:
         self._breaker.succeeded()
-        self.guarded(lambda: self.succeed(Reading(self._value(answer), ServedBy.CACHE)))
+        self.succeed(Reading(answer, ServedBy.CACHE))
 
     def failed(self, error: Exception) -> None:
-        self.guarded(lambda: self._failed(MemberAnswer.of(error)))
+        if isinstance(error, InvalidRow):
+            self._breaker.succeeded()
+            self.fail(unreadable(self.route.operation, error))
+        else:
+            self.guarded(lambda: self._failed(MemberAnswer.of(error)))
 
     def _failed(self, answer: MemberAnswer) -> None:
         if answer.kind in (Kind.REFUSED, Kind.REFUSED_BY_THIS_MEMBER):
@@ -93,4 +97,4 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
             self._breaker.failed()
         if not again:
             self._overlay.add(self._key)
-        self.succeed(Reading(self._value(column), ServedBy.SHARD))
+        self._values.convert(self, column, lambda value: self.succeed(Reading(value, ServedBy.SHARD)))

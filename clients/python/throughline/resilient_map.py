@@ -4,6 +4,8 @@ from typing import Dict, Generic, Iterable, Mapping, TypeVar
 
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
+from throughline.rows import K
+from throughline.time_to_live import Ttl
 
 V = TypeVar("V")
 
@@ -11,8 +13,10 @@ V = TypeVar("V")
 class ResilientMap(Generic[V]):
     """A map of the grid that a slow or lost member doesn't hold up.
 
-    Keys are strings of 1 to 512 bytes. Values are ``str``, ``HazelcastJsonValue`` or ``bytes``, as the map's value-format
-    has it. Thread-safe.
+    The map's key-format decides whether keys are ``str`` (1 to 512 bytes), ``int`` or ``uuid.UUID``. Its value-format decides
+    whether values are ``str``, ``HazelcastJsonValue`` or ``bytes``. The format ``any`` takes every object that Hazelcast's
+    client can serialize, and compares keys and values by their serialized bytes. The type parameter is that of the values.
+    Thread-safe.
 
     Every operation raises :class:`~throughline.RefusedError` where nothing was stored, and a write
     :class:`~throughline.UnknownOutcomeError` where it may be stored, now or later.
@@ -25,47 +29,51 @@ class ResilientMap(Generic[V]):
     def name(self) -> str:
         return self._operations.settings.name
 
-    def put(self, key: str, value: V) -> ServedBy:
-        """When this returns, the value is on a quorum of its shard."""
-        return self._operations.put(key, value).result()
+    def put(self, key: object, value: V, ttl: Ttl = None) -> ServedBy:
+        """When this returns, the value is on a quorum of its shard.
 
-    def get(self, key: str) -> Reading[V]:
+        The entry expires after ``ttl``, which is a positive number of seconds or a ``timedelta``, and needs a map with
+        ``entry-ttl: row``. Without it, the entry is permanent.
+        """
+        return self._operations.put(key, value, ttl).result()
+
+    def get(self, key: object) -> Reading[V]:
         """What was written last, by this client at least; by others at most one time to live ago."""
         return self._operations.get(key).result()
 
-    def remove(self, key: str) -> ServedBy:
+    def remove(self, key: object) -> ServedBy:
         """Straight at the shard, whether or not there is such a key."""
         return self._operations.remove(key).result()
 
-    def put_if_absent(self, key: str, value: V) -> Decision[V]:
-        """The shard decides, not what the cache holds."""
-        return self._operations.put_if_absent(key, value).result()
+    def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> Decision[V]:
+        """The shard decides, not what the cache holds. It takes ``ttl`` as put does."""
+        return self._operations.put_if_absent(key, value, ttl).result()
 
-    def replace(self, key: str, expected: V, value: V) -> Decision[V]:
-        """The shard decides, not what the cache holds. JSON is compared byte for byte."""
+    def replace(self, key: object, expected: V, value: V) -> Decision[V]:
+        """The shard decides, not what the cache holds. JSON and serialized objects are compared byte for byte."""
         return self._operations.replace(key, expected, value).result()
 
-    def put_all(self, entries: Mapping[str, V]) -> Dict[str, ServedBy]:
+    def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         """Each entry on its own way, side by side; no transaction.
 
         Ends when all have ended. Raises the first error in the order of the entries; the others may be stored.
         """
         return self._operations.put_all(entries).result()
 
-    def get_all(self, keys: Iterable[str]) -> Dict[str, Reading[V]]:
+    def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
         """A reading for each key, of None where it is absent."""
-        return self._operations.get_all(keys).result()
+        return self._operations.get_all(list(keys)).result()
 
-    def put_each(self, entries: Mapping[str, V]) -> Dict[str, Outcome[ServedBy]]:
+    def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
         """As put_all, and tells for each key what became of it.
 
         Raises for none: what can't be a row is refused, and the others are written.
         """
         return self._operations.put_each(entries).result()
 
-    def get_each(self, keys: Iterable[str]) -> Dict[str, Outcome[Reading[V]]]:
+    def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
         """As get_all, and tells for each key what became of it."""
-        return self._operations.get_each(keys).result()
+        return self._operations.get_each(list(keys)).result()
 
     def __repr__(self) -> str:
         return f"ResilientMap({self.name!r})"

@@ -3,12 +3,12 @@
 from concurrent.futures import Future
 from typing import Any, Callable, Optional, TypeVar
 
-from hazelcast.proxy.map import Map
-
 from throughline.attempt import AttemptEnvelope, SentAttempt
 from throughline.breaker import Breaker, Work
+from throughline.cache import Cache
 from throughline.cache_try import CacheTry
 from throughline.copies import DirectWrite
+from throughline.errors import UnknownOutcomeError
 from throughline.fallbacks import Route
 from throughline.invalidations import Invalidations
 from throughline.member_answer import Kind, MemberAnswer
@@ -17,7 +17,8 @@ from throughline.overlay import Overlay
 from throughline.running import Running
 from throughline.sending import Sending
 from throughline.failures import Patience, RowLocked
-from throughline.shard import DirectOutcome, Stopwatch
+from throughline.shard import Stopwatch
+from throughline.stored_values import StoredValues
 from throughline.timeouts import Timeouts
 
 R = TypeVar("R")
@@ -36,13 +37,16 @@ class ResilientDecision(Running[R]):
         overlay: Overlay,
         invalidations: Invalidations,
         timeouts: Timeouts,
-        result: Callable[[DirectOutcome], R],
+        values: StoredValues,
+        result: Callable[[bool, Any], R],
     ):
+        """The result is made of whether the write was applied, and of the value that stood in its way."""
         super().__init__(route)
         self._write = write
         self._overlay = overlay
         self._invalidations = invalidations
         self._timeouts = timeouts
+        self._values = values
         self._of = result
 
     def start(self) -> "Future[R]":
@@ -60,10 +64,10 @@ class ResilientDecision(Running[R]):
             self._invalidations.of(key)
             raise
         if outcome.applied:
-            self._tell_the_cache(self._of(outcome), shard_was_quick=stopwatch.seconds < self._timeouts.seconds)
+            self._tell_the_cache(self._of(True, None), shard_was_quick=stopwatch.seconds < self._timeouts.seconds)
         else:
             self._overlay.add(key)
-            self.succeed(self._of(outcome))
+            self._values.convert(self, outcome.column, lambda current: self.succeed(self._of(False, current)))
 
     def _tell_the_cache(self, result: R, shard_was_quick: bool) -> None:
         told = self._invalidations.of(self.route.operation.key)
@@ -107,7 +111,7 @@ class ResilientPut(Running[ServedBy]):
     """
 
     def __init__(
-        self, route: Route, write: DirectWrite, cache: "Map[str, Any]", invalidations: Invalidations, timeouts: Timeouts
+        self, route: Route, write: DirectWrite, cache: Cache, invalidations: Invalidations, timeouts: Timeouts
     ):
         super().__init__(route)
         self._write = write
@@ -124,7 +128,8 @@ class ResilientPut(Running[ServedBy]):
         if self._breaker.allows():
             self._attempt = self.route.shard.attempt(self._write.id, self._timeouts.seconds)
             envelope = AttemptEnvelope(self._attempt.attempt, value)
-            CacheTry(self).start(lambda: self._cache.set(self.route.operation.key, envelope), self._timeouts)
+            key, ttl_millis = self.route.operation.key, self._write.ttl_millis
+            CacheTry(self).start(lambda: self._cache.set(key, envelope, ttl_millis), self._timeouts)
         else:
             self._fall_back(None)
         return self.result
@@ -149,6 +154,10 @@ class ResilientPut(Running[ServedBy]):
         elif answer.kind is Kind.LOCKED:
             self._breaker.succeeded()
             self._fall_back(None if self.route.owner_is_the_same() else self._attempt)
+        elif answer.kind is Kind.ALTERED:
+            self._breaker.succeeded()
+            self._invalidations.of(self.route.operation.key)
+            self.fail(UnknownOutcomeError(answer.code, answer.story))
         elif answer.kind is Kind.AHEAD:
             self._breaker.succeeded()
             self._fall_back(None)

@@ -2,17 +2,29 @@
 
 import json
 import re
+import struct
+from abc import ABC, abstractmethod
 from dataclasses import dataclass
-from typing import Any, Union
+from typing import Any, ClassVar, Dict, Type, TypeVar, Union
+from uuid import UUID
 
 from hazelcast.core import HazelcastJsonValue
+from hazelcast.serialization.data import Data
+from hazelcast.serialization.serialization_const import CONSTANT_TYPE_INTEGER, CONSTANT_TYPE_LONG
 
-from throughline.settings import MapSettings, ValueFormat
+from throughline import serialized
+from throughline.settings import KeyFormat, MapSettings, ValueFormat
 
 MAX_KEY_BYTES = 512
+_MAX_SERIALIZED_KEY_BYTES = 2048
 _MAX_JSON_DEPTH = 500
 
-Value = Union[str, bytes, HazelcastJsonValue]
+# As the key column holds it.
+Key = Union[str, int, UUID, bytes]
+# The calls on many keys answer with keys of the type that they were given.
+K = TypeVar("K")
+
+Value = Union[str, bytes, HazelcastJsonValue, Data]
 # A str for text and json, bytes for bytea.
 Column = Union[str, bytes]
 
@@ -26,48 +38,135 @@ class InvalidRow(Exception):
         self.fault = fault
 
 
-def check_key(key: Any) -> str:
-    if not isinstance(key, str):
-        raise InvalidRow("KEY_TYPE", f"the key is a {type(key).__name__}, and keys are str")
-    size = len(_utf8(key, "KEY_INVALID", "the key"))
-    if not 1 <= size <= MAX_KEY_BYTES:
-        raise InvalidRow("KEY_INVALID", f"the key has {size} bytes of UTF-8, and keys have 1 to {MAX_KEY_BYTES}")
-    return key
+class KeyType(ABC):
+    """One key-format: how its keys are checked, stored and sent to members."""
+
+    column_type: str
+
+    @staticmethod
+    def of(settings: MapSettings) -> "KeyType":
+        return _KEY_TYPES[settings.key_format]
+
+    @abstractmethod
+    def column(self, key: Any) -> Key:
+        """Returns the key as psycopg binds and reads it. Raises InvalidRow if it has another type, or no row can have it."""
+
+    def cached(self, column: Key) -> Any:
+        """Returns the key as Hazelcast's client must be given it, both to find its partition and to send it."""
+        return column
+
+
+class _TextKeys(KeyType):
+    column_type = "text"
+
+    def column(self, key: Any) -> str:
+        if not isinstance(key, str):
+            raise _wrong_key_type(key, "str (key-format: text)")
+        size = len(_utf8(key, "KEY_INVALID", "the key"))
+        if not 1 <= size <= MAX_KEY_BYTES:
+            raise InvalidRow("KEY_INVALID", f"the key has {size} bytes of UTF-8, and keys have 1 to {MAX_KEY_BYTES}")
+        return key
+
+
+class _NumberKeys(KeyType):
+    def __init__(self, key_format: KeyFormat, column_type: str, type_id: int, layout: str):
+        self.column_type = column_type
+        self._setting = f"key-format: {key_format.value}"
+        self._type_id = type_id
+        # Serialized data holds a partition hash, which is 0 if the key itself is to be hashed, a type id and the number.
+        self._data = struct.Struct(">ii" + layout)
+        self._limit = 1 << (8 * struct.calcsize(">" + layout) - 1)
+
+    def column(self, key: Any) -> int:
+        if not isinstance(key, int) or isinstance(key, bool):
+            raise _wrong_key_type(key, f"int ({self._setting})")
+        if not -self._limit <= key < self._limit:
+            raise InvalidRow("KEY_INVALID", f"the key is outside {-self._limit} to {self._limit - 1} ({self._setting})")
+        # psycopg would bind a member of an IntEnum by its name.
+        return int(key)
+
+    def cached(self, column: Key) -> Data:
+        """Serializes the number in the map's width.
+
+        Hazelcast's client would choose the width by its default_int_type, which is one setting for all maps, and each width
+        hashes to another partition.
+        """
+        return _data(self._data.pack(0, self._type_id, column))
+
+
+class _UuidKeys(KeyType):
+    column_type = "uuid"
+
+    def column(self, key: Any) -> UUID:
+        if not isinstance(key, UUID):
+            raise _wrong_key_type(key, "uuid.UUID (key-format: uuid)")
+        # Hazelcast's client would pickle an instance of a subclass, and hash the pickle.
+        return key if type(key) is UUID else UUID(int=key.int)
+
+
+class _SerializedKeys(KeyType):
+    column_type = "bytea"
+
+    def column(self, key: Data) -> bytes:
+        size = len(key.buffer)
+        if size > _MAX_SERIALIZED_KEY_BYTES:
+            raise InvalidRow(
+                "KEY_INVALID", f"the serialized key has {size} bytes, and keys have at most {_MAX_SERIALIZED_KEY_BYTES}"
+            )
+        return serialized.SerializedKey(key.buffer)
+
+    def cached(self, column: Any) -> Data:
+        return _data(column)
+
+
+def _data(buffer: bytes) -> Data:
+    """Hazelcast's client passes a Data on unchanged (SerializationServiceV1.to_data)."""
+    return Data(bytearray(buffer))  # type: ignore[no-untyped-call]
+
+
+_KEY_TYPES: Dict[KeyFormat, KeyType] = {
+    KeyFormat.TEXT: _TextKeys(),
+    KeyFormat.LONG: _NumberKeys(KeyFormat.LONG, "bigint", CONSTANT_TYPE_LONG, "q"),
+    KeyFormat.INTEGER: _NumberKeys(KeyFormat.INTEGER, "integer", CONSTANT_TYPE_INTEGER, "i"),
+    KeyFormat.UUID: _UuidKeys(),
+    KeyFormat.ANY: _SerializedKeys(),
+}
+
+
+def _wrong_key_type(key: Any, expected: str) -> InvalidRow:
+    return InvalidRow("KEY_TYPE", f"the key is a {type(key).__name__}, and keys are {expected}")
 
 
 @dataclass(frozen=True)
-class Codec:
-    """Between a map's value, what the cache holds of it, and its column."""
+class ValueType(ABC):
+    """One value-format: how its values are checked, stored and read."""
 
-    format: ValueFormat
     max_bytes: int
 
+    column_type: ClassVar[str]
+    # The cast that makes the column comparable byte for byte, and keeps psycopg from parsing it.
+    as_written: ClassVar[str] = ""
+
     @staticmethod
-    def of(settings: MapSettings) -> "Codec":
-        return Codec(settings.value_format, settings.max_value_bytes)
+    def of(settings: MapSettings) -> "ValueType":
+        return _TYPES[settings.value_format](settings.max_value_bytes)
 
+    @property
+    def declared_type(self) -> str:
+        """The type of the column in the table's definition, which may be a domain over column_type."""
+        return self.column_type
+
+    @abstractmethod
     def column(self, value: Any) -> Column:
-        """Raises InvalidRow if the value is of another type, too large, or not what its format calls for."""
-        if self.format is ValueFormat.BINARY:
-            return self._bytes(value)
-        if self.format is ValueFormat.JSON:
-            return self._json(value)
-        if not isinstance(value, str):
-            raise _wrong_type(value, "str (value-format: text)")
-        return self._text(value)
+        """Raises InvalidRow if the value has another type, is too large, or is malformed."""
 
-    def _bytes(self, value: Any) -> bytes:
-        if not isinstance(value, (bytes, bytearray)):
-            raise _wrong_type(value, "bytes or bytearray (value-format: binary)")
-        self._check_size(len(value))
-        return bytes(value)
+    @abstractmethod
+    def value(self, found: Any) -> Value:
+        """Converts what a column or the cache holds."""
 
-    def _json(self, value: Any) -> str:
-        if not isinstance(value, HazelcastJsonValue):
-            raise _wrong_type(value, "HazelcastJsonValue (value-format: json)")
-        text = self._text(value.to_string())
-        _check_json(text)
-        return text
+    def cached(self, column: Column) -> Any:
+        """Returns the value as the cache takes it."""
+        return self.value(column)
 
     def _text(self, text: str) -> str:
         self._check_size(len(_utf8(text, "VALUE_TEXT_INVALID", "the value")))
@@ -79,17 +178,78 @@ class Codec:
                 "VALUE_TOO_LARGE", f"the value has {size} bytes, and max-value-bytes is {self.max_bytes}"
             )
 
-    def cached(self, column: Column) -> Any:
-        """As the cache takes it. Hazelcast's client would pickle bytes, which no member can read."""
-        if self.format is ValueFormat.JSON:
-            return HazelcastJsonValue(column)
-        return bytearray(column) if isinstance(column, bytes) else column
 
-    def value(self, found: Any) -> Value:
-        """From a column or from the cache."""
-        if self.format is ValueFormat.JSON:
-            return found if isinstance(found, HazelcastJsonValue) else HazelcastJsonValue(found)
-        return bytes(found) if self.format is ValueFormat.BINARY else str(found)
+class _TextValues(ValueType):
+    column_type = "text"
+
+    def column(self, value: Any) -> str:
+        if not isinstance(value, str):
+            raise _wrong_type(value, "str (value-format: text)")
+        return self._text(value)
+
+    def value(self, found: Any) -> str:
+        return str(found)
+
+    def cached(self, column: Column) -> Any:
+        return column
+
+
+class _JsonValues(ValueType):
+    column_type = "json"
+    as_written = "::text"
+
+    def column(self, value: Any) -> str:
+        if not isinstance(value, HazelcastJsonValue):
+            raise _wrong_type(value, "HazelcastJsonValue (value-format: json)")
+        text = self._text(value.to_string())
+        _check_json(text)
+        return text
+
+    def value(self, found: Any) -> HazelcastJsonValue:
+        return found if isinstance(found, HazelcastJsonValue) else HazelcastJsonValue(found)
+
+
+class _BinaryValues(ValueType):
+    column_type = "bytea"
+
+    def column(self, value: Any) -> bytes:
+        if not isinstance(value, (bytes, bytearray)):
+            raise _wrong_type(value, "bytes or bytearray (value-format: binary)")
+        self._check_size(len(value))
+        return bytes(value)
+
+    def value(self, found: Any) -> bytes:
+        return bytes(found)
+
+    def cached(self, column: Column) -> Any:
+        """Hazelcast's client would pickle bytes, which no member can read."""
+        return bytearray(self.value(column))
+
+
+class _SerializedValues(ValueType):
+    column_type = "bytea"
+
+    @property
+    def declared_type(self) -> str:
+        return "serialized"
+
+    def column(self, value: Data) -> bytes:
+        self._check_size(len(value.buffer) - serialized.HASH_BYTES)
+        return serialized.to_column(bytes(value.buffer))
+
+    def value(self, found: Any) -> Data:
+        try:
+            return _data(serialized.from_column(found))
+        except serialized.Damaged as damage:
+            raise InvalidRow("ROW_DAMAGED", f"the stored value is damaged: {damage}") from None
+
+
+_TYPES: Dict[ValueFormat, Type[ValueType]] = {
+    ValueFormat.TEXT: _TextValues,
+    ValueFormat.JSON: _JsonValues,
+    ValueFormat.BINARY: _BinaryValues,
+    ValueFormat.ANY: _SerializedValues,
+}
 
 
 def _wrong_type(value: Any, expected: str) -> InvalidRow:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import threading
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import psycopg
@@ -22,6 +23,7 @@ class Server:
     Hosts swapped in throughline.yaml are noticed before a row goes astray. Thread-safe.
 
     Attributes:
+        likely: the host that gave the last connection.
         failure: why the last connect failed; None where it didn't.
     """
 
@@ -29,8 +31,42 @@ class Server:
         self.shard = shard
         self.clock = ShardClock()
         self.socket_timeout = socket_timeout
-        self.conninfo = conninfo(settings, hosts, session)
+        self.hosts = hosts
+        self.likely = hosts[0]
         self.failure: psycopg.Error | None = None
+        self._settings = settings
+        self._session = session
+        self._newest = ("", 0), 0
+        self._lock = threading.Lock()
+
+    def conninfo(self, host: Host) -> str:
+        return conninfo(self._settings, host)
+
+    def check_role(self, row: tuple[Any, ...] | None) -> None:
+        """Takes the answer to statements.ROLE."""
+        is_standby, is_read_only = row or (False, True)
+        if self._session == "standby" and not is_standby:
+            raise psycopg.OperationalError("is no standby")
+        if self._session == "read-write" and is_read_only:
+            raise psycopg.OperationalError("is a standby or read-only")
+
+    def check_timeline(self, address: tuple[str, int], read: Callable[[], int]) -> None:
+        """Each promotion begins a higher timeline, so another server that takes writes on a lower one was replaced.
+
+        The same configured host may go back to a lower timeline, as after a restore in place or under its name.
+        0 stands for an unknown timeline.
+        """
+        if self._session != "read-write":
+            return
+        found = read()
+        with self._lock:
+            newest, timeline = self._newest
+            if 0 < found < timeline and address != newest:
+                raise psycopg.OperationalError(
+                    f"is a former primary: it is on timeline {found}, and {Host(*newest)} was on {timeline}."
+                    " Stop it, or restart this process if the shard was restored or rebuilt there"
+                )
+            self._newest = address, found
 
     def verify(self, row: tuple[Any, ...] | None, asked: float, answered: float) -> None:
         found = row[0] if row else "no shard of a grid"
@@ -42,14 +78,15 @@ class Server:
         self.clock.set(row[1], asked, answered)
 
 
-def conninfo(settings: Settings, hosts: Sequence[Host], session: str) -> str:
+def conninfo(settings: Settings, host: Host) -> str:
+    """For one connection, because it holds the password as it is now."""
     parameters: dict[str, Any] = {
-        "host": ",".join(host.name for host in hosts),
-        "port": ",".join(str(host.port) for host in hosts),
+        "host": host.name,
+        "port": host.port,
         "dbname": settings.database,
         "user": settings.user,
-        "password": settings.password,
-        "target_session_attrs": session,
+        "password": settings.password.current(),
+        "target_session_attrs": "any",
         "application_name": "throughline client",
         "sslmode": settings.tls,
         **({"sslrootcert": settings.root_certificate} if settings.root_certificate else {}),

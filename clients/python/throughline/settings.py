@@ -1,29 +1,52 @@
 """throughline.yaml as a client needs it: the same file as the members', who check all of it."""
 
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, replace
 from enum import Enum
+from itertools import combinations
 from os import PathLike
 from pathlib import Path
-from typing import Dict, List, Tuple, Union
+from typing import Dict, List, Optional, Tuple, Union
 
 import yaml
 
+from throughline import map_patterns
 from throughline.errors import SettingsError
-from throughline.password import read_password
+from throughline.map_patterns import MapPatterns
+from throughline.password import Password, read_password
 from throughline.settings_text import decoded, first_false_space, shown
+from throughline.table_settings import UserTable, read_user_table
+from throughline.table_shape import TableShape
 from throughline.yaml_section import Section
 
+_MAX_VALUE_BYTES = 1 << 20
 _TLS = ["disable", "prefer", "require", "verify-ca", "verify-full"]
 _SHARD = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 _SCHEMA = re.compile(r"(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}")
 _HOST = re.compile(r"(?:\[([0-9A-Fa-f:.%\w-]+)\]|([A-Za-z0-9_][A-Za-z0-9._-]*)):([0-9]{1,5})")
 
 
+class KeyFormat(Enum):
+    TEXT = "text"
+    LONG = "long"
+    INTEGER = "integer"
+    UUID = "uuid"
+    ANY = "any"
+
+
 class ValueFormat(Enum):
     TEXT = "text"
     JSON = "json"
     BINARY = "binary"
+    ANY = "any"
+
+
+class Durability(Enum):
+    """Who keeps a second copy of a shard's data."""
+
+    STANDBYS = "standbys"
+    PROVIDER = "provider"
+    SINGLE = "single"
 
 
 class ReadFrom(Enum):
@@ -41,12 +64,24 @@ class MapSettings:
     schema: str
     max_value_bytes: int
     read_from: ReadFrom = ReadFrom.PRIMARY
+    key_format: KeyFormat = KeyFormat.TEXT
+    # All maps of a pattern are in one table, which has the column `map`.
+    shares_table: bool = False
+    # With entry-ttl: row, the table has the column `expires_at`.
+    rows_expire: bool = False
+    # With `table`, the rows are in a table of the user's, and `schema` is the grid's own.
+    user_table: Optional[UserTable] = None
+    # The shape of such a table, and the format of its keys, are known once it has been looked up.
+    shape: Optional[TableShape] = None
 
 
 @dataclass(frozen=True)
 class Host:
     name: str
     port: int
+
+    def __str__(self) -> str:
+        return f"[{self.name}]:{self.port}" if ":" in self.name else f"{self.name}:{self.port}"
 
 
 @dataclass(frozen=True)
@@ -57,14 +92,17 @@ class Settings:
     partitions: int
     database: str
     user: str
-    password: str = field(repr=False)
+    password: Password
     shards: Dict[str, Tuple[Host, ...]]
+    # One for each table, by the map's name or by the pattern.
     maps: Dict[str, MapSettings]
+    patterns: MapPatterns
     connect_timeout: float
     socket_timeout: float
     start_timeout: float
     tls: str
     root_certificate: str
+    durability: Durability
     refuse_degraded: bool
     max_clock_skew: float
     cache_timeout: float
@@ -77,6 +115,18 @@ class Settings:
     @property
     def reads_from_standbys(self) -> bool:
         return any(map.read_from is not ReadFrom.PRIMARY for map in self.maps.values())
+
+    def map(self, name: str) -> MapSettings:
+        """Returns the settings of a map that is declared by its name or by a pattern. Raises SettingsError for any other."""
+        if name in self.maps and not self.maps[name].shares_table:
+            return self.maps[name]
+        pattern = self.patterns.winner(name)
+        if pattern is None:
+            excluded = f", without {', '.join(self.patterns.excluded)}" if self.patterns.excluded else ""
+            raise SettingsError(f"{self.file} has no map {name}; it has {', '.join(self.maps)}{excluded}")
+        if not map_patterns.is_storable(name):
+            raise SettingsError(f"the map's name {name!r} cannot be stored; expected: {map_patterns.NAME_RULE}")
+        return replace(self.maps[pattern], name=name)
 
     @staticmethod
     def read(file: Union[str, "PathLike[str]"]) -> "Settings":
@@ -110,19 +160,23 @@ def _settings(path: Path, root: Section) -> Settings:
     read = root.section("read")
     attempts = root.section("attempts")
     fallback = root.section("fallback")
+    shards = _shards(root.section("shards"))
+    maps = _maps(root, _read_from(read, "from", ReadFrom.PRIMARY), list(shards))
     settings = Settings(
         file=path,
         partitions=root.number("partitions", 271, 1, 32767),
         database=database.text("name", "throughline"),
         user=database.text("user", "throughline"),
         password=read_password(database, path.parent),
-        shards=_shards(root.section("shards")),
-        maps=_maps(root.section("maps"), _read_from(read, "from", ReadFrom.PRIMARY)),
+        shards=shards,
+        maps=maps,
+        patterns=_patterns(root, maps),
         connect_timeout=connections.seconds("connect-timeout", 2, 1, 60),
         socket_timeout=connections.seconds("socket-timeout", 5, 1, 600),
         start_timeout=connections.seconds("start-timeout", 30, 1, 3600),
         tls=connections.choice("tls", _TLS, "prefer"),
         root_certificate=_root_certificate(connections, path.parent),
+        durability=_durability(root),
         refuse_degraded=write.choice("on-degraded", ["refuse", "warn"], "refuse") == "refuse",
         max_clock_skew=attempts.seconds("max-clock-skew", 60, 1, 3600),
         cache_timeout=fallback.seconds("cache-timeout", 0.25, 0.01, 60),
@@ -138,7 +192,8 @@ def _settings(path: Path, root: Section) -> Settings:
             f"is {settings.direct_timeout:g}s, which isn't longer than connections.socket-timeout"
             f" ({settings.socket_timeout:g}s): after a silent connection there would be no time to send again",
         )
-    root.ignore("grid", "members", "strict-lease", "undeclared-maps", "migration", "console")
+    root.ignore("grid", "members", "strict-lease", "migration", "console", "speed-ups")
+    root.ignore("allowed-packages")
     connections.ignore("pool-size")
     write.ignore("timeout", "queue-limit", "batch-limit")
     read.ignore("timeout", "queue-limit", "lanes")
@@ -184,28 +239,90 @@ def _host(shard: Section, place: str, text: str) -> Host:
     return Host(match.group(1) or match.group(2), port)
 
 
+def _durability(root: Section) -> Durability:
+    chosen = root.choice("durability", [value.value for value in Durability], Durability.STANDBYS.value)
+    return next((value for value in Durability if value.value == chosen), Durability.STANDBYS)
+
+
 def _read_from(section: Section, key: str, default: ReadFrom) -> ReadFrom:
     chosen = section.choice(key, [value.value for value in ReadFrom], default.value)
     return next((value for value in ReadFrom if value.value == chosen), default)
 
 
-def _maps(section: Section, read_from: ReadFrom) -> Dict[str, MapSettings]:
+def _key_format(section: Section) -> KeyFormat:
+    chosen = section.choice("key-format", [value.value for value in KeyFormat], KeyFormat.TEXT.value)
+    return next((value for value in KeyFormat if value.value == chosen), KeyFormat.TEXT)
+
+
+def _rows_expire(section: Section, default: bool) -> bool:
+    return section.choice("entry-ttl", ["row", "memory"], "row" if default else "memory") == "row"
+
+
+def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards: List[str]) -> MapSettings:
+    found = MapSettings(
+        name=name,
+        value_format=ValueFormat.JSON,
+        schema="throughline",
+        max_value_bytes=settings.number("max-value-bytes", _MAX_VALUE_BYTES, 1, 64 << 20),
+        read_from=_read_from(settings, "read-from", read_from),
+        user_table=read_user_table(settings, shards),
+    )
+    settings.ignore("refresh-ahead", "initial-load", "whole-map-calls", "entry-ttl", "outside-writes", "keep-for")
+    settings.refuse_unknown_keys()
+    return found
+
+
+def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, MapSettings]:
+    root.ignore("whole-map-calls")
+    rows_expire = _rows_expire(root, False)
+    section = root.section("maps")
     maps = {}
     for name in section.names():
+        is_pattern = "*" in name
+        if is_pattern and not map_patterns.PATTERN.fullmatch(name):
+            section.problem(name, "is no pattern: a pattern has one * and no @, and does not start with __")
         settings = section.section(name)
+        if settings.has("table") and not is_pattern:
+            maps[name] = _map_on_user_table(name, settings, read_from, shards)
+            continue
         value_format = settings.choice("value-format", [value.value for value in ValueFormat])
         maps[name] = MapSettings(
             name=name,
             value_format=ValueFormat(value_format) if value_format in _FORMATS else ValueFormat.TEXT,
-            schema=settings.text("schema", name, _SCHEMA),
-            max_value_bytes=settings.number("max-value-bytes", 1 << 20, 1, 64 << 20),
+            schema=settings.text("schema", map_patterns.default_schema(name) if is_pattern else name, _SCHEMA),
+            max_value_bytes=settings.number("max-value-bytes", _MAX_VALUE_BYTES, 1, 64 << 20),
             read_from=_read_from(settings, "read-from", read_from),
+            key_format=_key_format(settings),
+            shares_table=is_pattern,
+            rows_expire=_rows_expire(settings, rows_expire),
         )
-        settings.ignore("refresh-ahead", "initial-load")
+        settings.ignore("refresh-ahead", "initial-load", "whole-map-calls", "outside-writes", "keep-for")
         settings.refuse_unknown_keys()
+    if root.choice("undeclared-maps", ["refuse", "memory", "store"], "refuse") == "store":
+        if "*" in maps:
+            section.problem("*", "takes the same maps as undeclared-maps: store; remove one of the two")
+        maps["*"] = MapSettings(
+            "*",
+            ValueFormat.ANY,
+            "undeclared_maps",
+            _MAX_VALUE_BYTES,
+            read_from,
+            KeyFormat.ANY,
+            shares_table=True,
+            rows_expire=rows_expire,
+        )
     if not maps:
         section.problem("", "names no map")
     return maps
+
+
+def _patterns(root: Section, maps: Dict[str, MapSettings]) -> MapPatterns:
+    patterns = tuple(name for name, each in maps.items() if each.shares_table)
+    for one, other in combinations(patterns, 2):
+        if map_patterns.tie(one, other):
+            root.problem("maps", f"some names match both {one} and {other}, and neither is longer; change one of them")
+    excluded = tuple(text for _, text in root.texts("excluded-maps")) if root.has("excluded-maps") else ()
+    return MapPatterns(patterns, excluded)
 
 
 _FORMATS = frozenset(value.value for value in ValueFormat)

@@ -2,23 +2,24 @@
 
 import time
 from dataclasses import dataclass
-from typing import Any, Dict, List, Optional
+from typing import Any, Dict, List, Optional, Tuple
 
 import psycopg
 from psycopg_pool import ConnectionPool, PoolTimeout
 
 from throughline import statements
 from throughline.attempt import Attempt, SentAttempt
+from throughline.commit_guard import CommitGuard, Obstacle
 from throughline.connection import ShardConnection
 from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
 from throughline.failures import FailureKind, Patience, RowLocked
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation
 from throughline.reads import Read, WaitingReads
-from throughline.rows import Column
+from throughline.rows import Column, Key
 from throughline.sending import Sending
 from throughline.server import Server
-from throughline.settings import MapSettings, Settings
+from throughline.settings import Durability, MapSettings, Settings
 from throughline.standbys import Standbys
 from throughline.statements import Reply
 
@@ -49,10 +50,11 @@ class DirectShard:
         self.name = shard
         self._settings = settings
         self._max_skew = round(settings.max_clock_skew * 1000)
-        self._must_be_guarded = settings.refuse_degraded
+        # write.on-degraded applies to shards with standbys only: elsewhere the flush is all that keeps a write.
+        enforced = settings.refuse_degraded or settings.durability is not Durability.STANDBYS
+        self._guard = CommitGuard(settings.durability, enforced)
         self._primary = Server(settings, shard, settings.shards[shard], "read-write", settings.socket_timeout)
         self._pool = ConnectionPool(
-            self._primary.conninfo,
             connection_class=ShardConnection,
             kwargs={"server": self._primary},
             min_size=1,
@@ -66,7 +68,7 @@ class DirectShard:
         # When one was lost last: connections from before may lead to the same lost primary, and be silent for as long.
         self._answer_lost = 0.0
         self.standbys = Standbys(settings, shard)
-        self._waiting = {name: WaitingReads(settings.read_batch_limit) for name in settings.maps}
+        self._waiting: Dict[str, WaitingReads] = {}
 
     def now(self) -> int:
         """Milliseconds since 1970 on the shard's clock, as far as this client knows it."""
@@ -106,7 +108,10 @@ class DirectShard:
         raise patience.timed_out(copies.may_arrive)
 
     def waiting_reads(self, map: MapSettings) -> WaitingReads:
-        return self._waiting[map.name]
+        # setdefault is atomic, so threads that race for a map's first read get the same queue.
+        return self._waiting.get(map.name) or self._waiting.setdefault(
+            map.name, WaitingReads(self._settings.read_batch_limit)
+        )
 
     def read(self, map: MapSettings, read: Read) -> None:
         """Ends this one, which waits, and others with it; nothing where another's turn did so.
@@ -116,7 +121,7 @@ class DirectShard:
         if read.held_up:
             self._read(map, read.held_up, awaits_lock=True)
             return
-        waiting = self._waiting[map.name]
+        waiting = self.waiting_reads(map)
         with waiting.queries:
             reads = waiting.next_with(read)
             try:
@@ -167,13 +172,33 @@ class DirectShard:
                 backoff.pause()
             reads = [read for read in reads if read.is_in_time()]
 
-    def _columns(self, primary: ShardConnection, map: MapSettings, keys: List[str]) -> Dict[str, Column]:
+    def _columns(self, primary: ShardConnection, map: MapSettings, keys: List[Key]) -> Dict[Key, Column]:
         columns = (self.standbys.read(primary, map, keys) if len(keys) > _FEW else None) or {}
         # A standby also lacks or leaves out rows whose write waits for its commit.
         others = [key for key in keys if key not in columns]
         if others:
-            columns.update(primary.execute(statements.read(map), {"keys": others}))
+            columns.update(primary.execute(statements.read(map), statements.read_parameters(map, others)))
         return columns
+
+    def compact_schema(self, id: int, patience: Patience) -> Optional[Tuple[str, List[str], List[str]]]:
+        """Returns the type name, field names and field kinds, or None if the shard has no such schema. Raises RefusedError."""
+        backoff = Backoff()
+        while not patience.is_over():
+            connection = self._connection(patience)
+            if connection is None:
+                continue
+            try:
+                return connection.execute(statements.COMPACT_SCHEMA, {"id": id}).fetchone()
+            except psycopg.Error as failure:
+                patience.note(failure)
+                kind = FailureKind.of(failure)
+                self._after(connection, failure, kind)
+                if kind is FailureKind.ROW:
+                    raise patience.refused_by_database(failure, may_be_stored=False) from failure
+            finally:
+                self._pool.putconn(connection)
+            backoff.pause()
+        raise patience.timed_out(may_be_stored=False)
 
     def close(self) -> None:
         self.standbys.close()
@@ -207,6 +232,10 @@ class DirectShard:
             kind = FailureKind.of_write(failure, connection.info.transaction_status)
             self._after(connection, failure, kind)
             if kind is FailureKind.ROW:
+                if write.map.shape and isinstance(failure, psycopg.errors.UniqueViolation) and not patience.met_duplicate:
+                    # MERGE fails so if another session inserts the same key at that moment. The next try finds that row.
+                    patience.met_duplicate = True
+                    return None
                 raise patience.refused_by_database(failure, seal) from failure
             if kind is FailureKind.MAYBE_STORED:
                 copies.lost()
@@ -248,33 +277,44 @@ class DirectShard:
         self, connection: ShardConnection, write: DirectWrite, seal: bool, parameters: Dict[str, Any]
     ) -> Reply:
         connection.warned = False
-        queries = statements.write(write.map, write.kind, seal)
-        *_, row, _, replication = connection.in_one_round_trip(queries, parameters)
-        taken, not_before, column, attempts, now, guarded = _row(row)
-        (replicated,) = _row(replication)
-        return Reply(
-            taken, not_before, column, tuple(attempts or ()), now, guarded, replicated, connection.warned
-        )
+        queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns)
+        _, before, *_, row, _, _, after = connection.in_one_round_trip(queries, parameters)
+        obstacle, intercepted, _ = _row(before)
+        taken, not_before, column, attempts, now = _row(row)
+        in_force, only_standbys = _row(after)
+        # A cancelled wait for the standbys is reported as a success with a warning. Without a seal, a write that the row has not
+        # taken has changed nothing.
+        durable = (taken or seal) and Obstacle[obstacle] is Obstacle.NONE and in_force and not connection.warned
+        if durable and not only_standbys:
+            durable = self._guard.reaches_a_standby(connection, self._settings.socket_timeout)
+        return Reply(taken, not_before, column, tuple(attempts or ()), now, Obstacle[obstacle], intercepted, durable)
 
     def _parameters(self, write: DirectWrite, deadline: int, forgotten_from: int) -> Dict[str, Any]:
         return {
+            "map": write.map.name,
             "key": write.operation.key,
             "partition": write.operation.partition,
             "value": write.value,
             "expected": write.expected,
             "deadline": deadline,
             "id": write.id,
+            "ttl": write.ttl_millis,
             "max_skew": self._max_skew,
-            "must_be_guarded": self._must_be_guarded,
             "forgotten_from": forgotten_from,
+            # The statements on a user's table take arrays, because members send them for whole batches.
+            "keys": [write.operation.key],
+            "key_text": str(write.operation.key) if write.map.shape else None,
+            "documents": [write.fields.document],
+            "deadlines": [deadline],
+            "ids": [write.id],
         }
 
     def _settled(
         self, write: DirectWrite, reply: Reply, deadline: int, copies: Copies, patience: Patience
     ) -> Optional[DirectOutcome]:
-        found = verdict(write, reply, deadline, copies.first_sent, self._max_skew, self._must_be_guarded)
+        found = verdict(write, reply, deadline, copies.first_sent, self._max_skew, self._guard.enforced)
         if found is Verdict.WRITTEN:
-            if self._must_be_guarded and not reply.on_quorum:
+            if self._guard.enforced and not reply.durable:
                 raise patience.on_one_machine()
             return DirectOutcome(True)
         if found is Verdict.CONDITION_FAILED:
@@ -284,7 +324,9 @@ class DirectShard:
         if found is Verdict.AHEAD and not copies.begin_anew():
             raise patience.ahead(deadline - reply.now, copies.may_arrive)
         if found is Verdict.NOT_REPLICATED:
-            raise patience.not_replicated(copies.may_arrive)
+            raise patience.not_replicated(reply.obstacle, copies.may_arrive)
+        if found is Verdict.ALTERED:
+            raise patience.altered()
         if found is Verdict.OVERTAKEN:
             copies.after(reply.not_before)
         return None

@@ -6,7 +6,10 @@ from typing import Dict, List, Sequence
 import psycopg
 
 from throughline import statements
+from throughline.column_types import refuse_other_formats
 from throughline.errors import SettingsError
+from throughline.pooler import SharedSessions, refuse_unless_session
+from throughline.search import Search
 from throughline.server import conninfo
 from throughline.settings import Settings
 
@@ -21,6 +24,8 @@ def owners_of_partitions(settings: Settings) -> Dict[int, str]:
         for shard in settings.shards:
             try:
                 return _checked(settings, _ask(settings, shard))
+            except SharedSessions as pooler:
+                raise SettingsError(f"{settings.file}: {shard}: {pooler}") from None
             except psycopg.Error as failure:
                 failures.append(f"{shard}: {str(failure).strip()}")
         if time.monotonic() > until:
@@ -32,7 +37,11 @@ def owners_of_partitions(settings: Settings) -> Dict[int, str]:
 
 
 def _ask(settings: Settings, shard: str) -> Dict[str, Sequence[int]]:
-    with psycopg.connect(conninfo(settings, settings.shards[shard], "any"), autocommit=True) as connection:
+    hosts = settings.shards[shard]
+    at, connection = Search(hosts, lambda host: psycopg.connect(conninfo(settings, host), autocommit=True)).run(hosts[0])
+    with connection:
+        refuse_unless_session(connection, conninfo(settings, at))
+        refuse_other_formats(connection, settings)
         return dict(connection.execute(statements.SHARD_MAP).fetchall())
 
 

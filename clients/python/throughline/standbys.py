@@ -14,7 +14,7 @@ from psycopg.rows import dict_row
 
 from throughline import statements
 from throughline.connection import ShardConnection
-from throughline.rows import Column
+from throughline.rows import Column, Key
 from throughline.server import Server
 from throughline.settings import MapSettings, ReadFrom, Settings
 
@@ -61,7 +61,7 @@ class Standbys:
         if settings.reads_from_standbys:
             threading.Thread(target=self._connect, name=f"throughline-{shard}-standbys", daemon=True).start()
 
-    def read(self, primary: ShardConnection, map: MapSettings, keys: list[str]) -> dict[str, Column] | None:
+    def read(self, primary: ShardConnection, map: MapSettings, keys: list[Key]) -> dict[Key, Column] | None:
         """The column of each key that a standby has, as the primary has it now; None where that has to read all of them.
 
         Raises psycopg.Error if the primary fails.
@@ -74,8 +74,11 @@ class Standbys:
         if standby is None:
             return None
         try:
-            position = primary.cursor(row_factory=dict_row).execute(statements.POSITION).fetchone() or {}
-            columns, fresh = _ask(standby, map, {**position, "keys": keys})
+            position = _position(primary)
+            if position is None:
+                standby.connection.close()  # until the next look for standbys
+                return None
+            columns, fresh = _ask(standby, map, {**position, **statements.read_parameters(map, keys)})
         finally:
             if standby.connection.closed:
                 self._unconnected.append(standby.server)
@@ -105,8 +108,7 @@ class Standbys:
         while True:
             for server in [self._unconnected.popleft() for _ in range(len(self._unconnected))]:
                 try:
-                    connection = ShardConnection.connect(server.conninfo, server=server)
-                    connection.execute(statements.STANDBY_SESSION)
+                    connection = ShardConnection.connect(server=server)
                     self._ready.append(_Standby(server, connection))
                 except psycopg.Error:
                     self._unconnected.append(server)
@@ -116,9 +118,19 @@ class Standbys:
             standby.connection.close()
 
 
+def _position(primary: ShardConnection) -> dict[str, Any] | None:
+    """None if the server does not tell. Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions."""
+    try:
+        return primary.cursor(row_factory=dict_row).execute(statements.POSITION).fetchone()
+    except psycopg.Error:
+        if primary.closed:
+            raise
+        return None
+
+
 def _ask(
     standby: _Standby, map: MapSettings, parameters: dict[str, Any]
-) -> tuple[dict[str, Column] | None, bool]:
+) -> tuple[dict[Key, Column] | None, bool]:
     """Its answer, and whether it had replayed enough, which one that is lost doesn't tell."""
     try:
         look, found = standby.connection.in_one_round_trip(statements.read_on_standby(map), parameters)

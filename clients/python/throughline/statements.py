@@ -1,45 +1,64 @@
-"""All the SQL of a client.
+"""The SQL of a client. The texts for a user's own table are in table_statements.py.
 
-A write to one row, in one round trip: BEGIN, a seal where an earlier copy of it may still be on its way, the guarded
+A write to one row, in one round trip: BEGIN, the commit guard, a seal where an earlier copy of it may still be on its way, the guarded
 write, what the row says now, COMMIT, and a look at the replication that the commit was released by. The row is the guard:
-a later deadline refuses every copy with an earlier one. The members' side of it: DirectStatement.java.
+a later deadline refuses every copy with an earlier one. The Java client sends the same statements on a map's rows, and
+clients/vectors/statements.json holds both clients to them.
+
+Text between << and >> is kept only for the table of a pattern, whose primary key is the map's name and the key. Text between
+[[ and ]] is kept only for a map with entry-ttl: row.
 """
 
+import re
 from dataclasses import dataclass
 from enum import Enum
 from functools import lru_cache
-from typing import List, Optional, Tuple
+from typing import Any, Dict, List, Optional, Tuple
 
 from psycopg import sql
 
-from throughline.rows import Column
-from throughline.settings import MapSettings, ValueFormat
-
-# Milliseconds since 1970 on the shard's clock.
-_NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
-
-# Whether a commit waits until standbys have flushed it. With remote_write it waits until their operating systems have it,
-# and without WAL senders not at all, whatever the names say.
-_REPLICATED = (
-    "current_setting('synchronous_standby_names') <> ''"
-    " AND current_setting('synchronous_commit') IN ('on', 'remote_apply')"
-    " AND current_setting('max_wal_senders') <> '0'"
-)
+from throughline.commit_guard import CommitGuard, Obstacle
+from throughline.rows import Column, Key, KeyType, ValueType
+from throughline.settings import MapSettings
+from throughline.table_shape import TableShape
+from throughline.table_statements import NOW as _NOW
+from throughline.table_statements import TableStatements
 
 # As the members' sessions have it (ShardDataSource.java): a server notices within ten seconds that this client is gone, and ends
 # what it left open, which may hold a row. What is stricter stays. Warnings must arrive: one of them says that a commit is on
 # the primary alone. And what waits for a lock keeps others waiting: lock_timeout bounds that wait alone, and aborts the statement
-# before its commit.
+# before its commit. With row_security off, a statement that a policy would filter fails instead of missing rows in silence. The
+# guards around a write need a new snapshot for each statement, whatever isolation level the role or the database prefers.
+# The last three settings make a row of a user's table the same document in every process.
 SESSION = """
 SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
 FROM (VALUES ('tcp_keepalives_idle', 5), ('tcp_keepalives_interval', 1), ('tcp_keepalives_count', 5),
              ('tcp_user_timeout', 10000)) AS session (name, own)
 UNION ALL SELECT set_config('client_min_messages', 'warning', false)
-UNION ALL SELECT set_config('lock_timeout', '100ms', false)"""
+UNION ALL SELECT set_config('row_security', 'off', false)
+UNION ALL SELECT set_config('default_transaction_isolation', 'read committed', false)
+UNION ALL SELECT set_config('lock_timeout', '100ms', false)
+UNION ALL SELECT set_config('TimeZone', 'UTC', false)
+UNION ALL SELECT set_config('extra_float_digits', '1', false)
+UNION ALL SELECT set_config('bytea_output', 'hex', false)"""
+
+# libpq's target_session_attrs would believe the parameter in_hot_standby, of which PgBouncer reports the value from before a failover.
+ROLE = "SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean"
+
+TIMELINE = "SELECT ('x' || left(pg_walfile_name(pg_current_wal_flush_lsn()), 8))::bit(32)::int"
 
 WHOSE_SHARD_AND_CLOCK = f"SELECT shard, {_NOW} FROM throughline.grid"
 
 SHARD_MAP = "SELECT shard, partitions FROM throughline.shard_map"
+
+# It reads the catalog alone, which needs no rights on the tables and waits for no lock on them.
+COLUMN_TYPES = """
+SELECT nspname, attname, CASE typtype WHEN 'd' THEN typname::text ELSE format_type(atttypid, NULL) END
+FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid JOIN pg_namespace ON pg_namespace.oid = relnamespace
+    JOIN pg_type ON pg_type.oid = atttypid
+WHERE nspname = ANY (%(schemas)s) AND relname = 'entries' AND attname IN ('map', 'key', 'value', 'expires_at')"""
+
+COMPACT_SCHEMA = "SELECT type_name, field_names, field_kinds FROM throughline.compact_schema WHERE id = %(id)s"
 
 
 class Kind(Enum):
@@ -65,9 +84,9 @@ class Reply:
         column: the row's value now; None where there is none.
         attempts: the operations that the row remembers, the newest first: each one's id, and when it was taken.
         now: milliseconds since 1970, on the shard's clock.
-        guarded: whether synchronous replication was in force while it ran.
-        replicated: whether it was in force after the commit.
-        warned: whether the commit's wait for the standbys was cancelled, which PostgreSQL reports as a success.
+        obstacle: why the row would not be durable.
+        intercepted: whether the table has a trigger or a rule that can skip or change a write.
+        durable: whether the commit is as durable as promised.
     """
 
     taken: bool
@@ -75,73 +94,86 @@ class Reply:
     column: Optional[Column]
     attempts: Tuple[int, ...]
     now: int
-    guarded: bool
-    replicated: bool
-    warned: bool
+    obstacle: Obstacle
+    intercepted: bool
+    durable: bool
 
-    @property
-    def on_quorum(self) -> bool:
-        return self.replicated and not self.warned
 
+# With the time of the transaction's start, all statements of a write agree on whether the row has expired.
+_LIVE = "value IS NOT NULL[[ AND (expires_at IS NULL OR expires_at > now())]]"
+_ROW_IS_LIVE = "row.value IS NOT NULL AND (row.expires_at IS NULL OR row.expires_at > now())"
+
+_EXPIRES_AT = "clock_timestamp() + nullif(given.ttl, 0) * interval '1 millisecond'"
+
+# Without this setting, the table's constraint refuses a write that leaves an expiry time in its row (sql/expiry).
+_KNOWS_EXPIRY = "[[ AND set_config('throughline.entry_ttl', {table_text}, true) IS NOT NULL]]"
 
 # A millisecond below the deadline, so that the write itself still passes. Locks the row, or makes a tombstone.
 _SEAL = f"""
-INSERT INTO {{table}} AS row (key, partition, not_before, written_at)
-SELECT given.key, given.partition, given.deadline - 1, clock_timestamp()
-FROM (VALUES (%(key)s::text, %(partition)s::smallint, %(deadline)s::bigint)) AS given (key, partition, deadline)
-WHERE given.deadline <= {_NOW} + %(max_skew)s
-ON CONFLICT (key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
+INSERT INTO {{table}} AS row (<<map, >>key, partition, not_before, written_at)
+SELECT <<given.map, >>given.key, given.partition, given.deadline - 1, clock_timestamp()
+FROM (VALUES (<<%(map)s::text, >>%(key)s::{{key_type}}, %(partition)s::smallint, %(deadline)s::bigint))
+    AS given (<<map, >>key, partition, deadline)
+WHERE given.deadline <= {_NOW} + %(max_skew)s{_KNOWS_EXPIRY}
+ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
 WHERE row.not_before < excluded.not_before"""
 
-_GIVEN = """(VALUES (%(key)s::text, %(partition)s::smallint, %(value)s::{type}, %(deadline)s::bigint, %(id)s::bigint))
-    AS given (key, partition, value, deadline, id)"""
+_GIVEN = """(VALUES (<<%(map)s::text, >>%(key)s::{key_type}, %(partition)s::smallint, %(value)s::{type}, %(deadline)s::bigint,
+        %(id)s::bigint[[, %(ttl)s::bigint]]))
+    AS given (<<map, >>key, partition, value, deadline, id[[, ttl]])"""
 
-_MAY_WRITE = f"given.deadline <= {_NOW} + %(max_skew)s AND (NOT %(must_be_guarded)s::boolean OR ({_REPLICATED}))"
+_MAY_WRITE = f"""given.deadline <= {_NOW} + %(max_skew)s
+    AND current_setting('throughline.may_write', true) = 'true'{_KNOWS_EXPIRY}"""
 
 # An id and a time for each of the last four operations. Where the oldest of them was taken after an earlier copy was sent,
 # the row may have taken that copy and forgotten it.
 _NOT_FORGOTTEN = "coalesce(row.attempts[8], 0) < %(forgotten_from)s"
 
 _UPSERT = f"""
-INSERT INTO {{table}} AS row (key, partition, value, not_before, attempts, written_at)
-SELECT given.key, given.partition, given.value, given.deadline, ARRAY[given.id, {_NOW}], clock_timestamp()
+INSERT INTO {{table}} AS row (<<map, >>key, partition, value, not_before, attempts, written_at[[, expires_at]])
+SELECT <<given.map, >>given.key, given.partition, given.value, given.deadline, ARRAY[given.id, {_NOW}],
+    clock_timestamp()[[, {_EXPIRES_AT}]]
 FROM {_GIVEN}
 WHERE {_MAY_WRITE}
-ON CONFLICT (key) DO UPDATE
+ON CONFLICT (<<map, >>key) DO UPDATE
 SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
-    not_before = excluded.not_before, attempts = (excluded.attempts || row.attempts)[1:8]
+    not_before = excluded.not_before, attempts = (excluded.attempts || row.attempts)[1:8][[, expires_at = excluded.expires_at]]
 WHERE row.not_before < excluded.not_before
     AND (row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))
     AND {_NOT_FORGOTTEN}"""
 
 _IF_ABSENT = " AND row.value IS NULL"
+_IF_ABSENT_OR_EXPIRED = f" AND NOT ({_ROW_IS_LIVE})"
 
 # json is compared as it was written, byte for byte.
 _REPLACE = f"""
 UPDATE {{table}} AS row
 SET partition = given.partition, value = given.value, written_at = clock_timestamp(),
-    not_before = given.deadline, attempts = (ARRAY[given.id, {_NOW}] || row.attempts)[1:8]
+    not_before = given.deadline, attempts = (ARRAY[given.id, {_NOW}] || row.attempts)[1:8][[, expires_at = {_EXPIRES_AT}]]
 FROM {_GIVEN}
-WHERE row.key = given.key AND {_MAY_WRITE}
+WHERE <<row.map = given.map AND >>row.key = given.key AND {_MAY_WRITE}
     AND row.not_before < given.deadline
     AND (row.attempts IS NULL OR given.id <> ALL (row.attempts))
     AND {_NOT_FORGOTTEN}
-    AND row.value{{as_written}} = %(expected)s"""
+    AND row.value{{as_written}} = %(expected)s[[ AND {_ROW_IS_LIVE}]]"""
 
 _OUTCOME = f"""
-SELECT given.id = ANY (coalesce(row.attempts, '{{{{}}}}')), coalesce(row.not_before, 0), row.value{{as_written}},
-    row.attempts, {_NOW}, {_REPLICATED}
-FROM (VALUES (%(key)s::text, %(id)s::bigint)) AS given (key, id)
-LEFT JOIN {{table}} AS row ON row.key = given.key"""
+SELECT given.id = ANY (coalesce(row.attempts, '{{{{}}}}')), coalesce(row.not_before, 0),
+    [[CASE WHEN {_ROW_IS_LIVE} THEN ]]row.value{{as_written}}[[ END]], row.attempts, {_NOW}
+FROM (VALUES (<<%(map)s::text, >>%(key)s::{{key_type}}, %(id)s::bigint)) AS given (<<map, >>key, id)
+LEFT JOIN {{table}} AS row ON <<row.map = given.map AND >>row.key = given.key"""
 
-# After the commit. Seen from inside it is not enough: whoever empties synchronous_standby_names releases the commits that
-# wait, as successes.
-_AFTER = f"SELECT {_REPLICATED}"
+_READ = "SELECT key, value{as_written} FROM {table} AS entry WHERE key = ANY (%(keys)s::{key_type}[]) AND " + _LIVE
 
-_READ = "SELECT key, value{as_written} FROM {table} WHERE key = ANY (%(keys)s::text[]) AND value IS NOT NULL"
+# OFFSET 0 gives each key its own index search. A plan made while the table was small would read the whole index.
+_READ_SHARED = f"""
+SELECT key, value{{as_written}}
+FROM unnest(%(maps)s::text[], %(keys)s::{{key_type}}[]) AS wanted (wanted_map, wanted_key),
+    LATERAL (SELECT xmin, key, value[[, expires_at]] FROM {{table}} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
+WHERE {_LIVE}"""
 
 # What a primary shows at one moment, for a standby to show the same; no table is read for it. That its standbys answer nothing
-# outdated is explained in PrimaryPosition.java, StandbyLoadStatement.java and MapTable.java.
+# outdated is explained in PrimaryPosition.java, StandbyLoadStatement.java and Table.java.
 POSITION = """
 SELECT CASE current_setting('synchronous_commit')
         WHEN 'off' THEN pg_current_wal_insert_lsn() ELSE pg_current_wal_flush_lsn() END::text AS log,
@@ -157,16 +189,13 @@ SELECT pg_is_in_recovery(), set_config('throughline.fresh', coalesce(
                  (SELECT received_tli FROM pg_stat_wal_receiver)) = %(timeline)s, false)::text, true)::boolean"""
 
 # None where it hasn't. Rows are left out that may be later than what the primary showed.
-_READ_ON_STANDBY = """
-SELECT key, value{as_written} FROM {table} AS entry
-WHERE current_setting('throughline.fresh', true)::boolean
-    AND key = ANY (%(keys)s::text[]) AND value IS NOT NULL AND age(entry.xmin) > age(%(oldest)s::xid)"""
+_ON_STANDBY = " AND age({row}.xmin) > age(%(oldest)s::xid) AND current_setting('throughline.fresh', true)::boolean"
 
-# Each message of a standby's session has a snapshot of its own.
-STANDBY_SESSION = "SET default_transaction_isolation = 'read committed'"
+# A standby's clock may be behind the primary's, so the primary decides on a row that is about to expire.
+_NOT_EXPIRING = "[[ AND (expires_at IS NULL OR expires_at > now() + interval '1 minute')]]"
 
 # The transaction that has locked the row, if it is one alone; else a number that no running one has, or none.
-_LOCKER = "SELECT xmax::text FROM {table} WHERE key = %(key)s"
+_LOCKER = "SELECT xmax::text FROM {table} WHERE <<map = %(map)s AND >>key = %(key)s"
 
 # Who has locked the table against writers, or waits to: they queue behind that. Who has locked the row. And who else
 # has locked anything of the table, for longer than the row has been waited for.
@@ -190,32 +219,53 @@ WHERE on_table AND session.pid <> pg_backend_pid() AND (of_table OR of_row OR xa
     OR xact_start < clock_timestamp() - %(waited)s * interval '1 second')
 ORDER BY xact_start"""
 
-_COLUMN_TYPES = {ValueFormat.TEXT: "text", ValueFormat.JSON: "json", ValueFormat.BINARY: "bytea"}
+
+@lru_cache(maxsize=1024)
+def write(map: MapSettings, kind: Kind, seal: bool, guard: CommitGuard, columns: Tuple[str, ...] = ()) -> List[sql.Composed]:
+    """Brings second what the guard found before, fourth from the end what the row says now, and last what the guard found after.
+
+    The columns are those that are written in a user's table.
+    """
+    rows = _write_user_row(_of_table(map, map.shape), kind, seal, columns) if map.shape else _write_entry(map, kind, seal)
+    # Deferred constraints run while the transaction is open: their error in the COMMIT could not be told from one behind it.
+    before, after = ["BEGIN", guard.before()], ["SET CONSTRAINTS ALL IMMEDIATE", "COMMIT", guard.after()]
+    return [*(_composed(map, query) for query in before), *rows, *(_composed(map, query) for query in after)]
 
 
-@lru_cache(maxsize=None)
-def write(map: MapSettings, kind: Kind, seal: bool) -> List[sql.Composed]:
-    """Brings, third from the end, what the row says now, and last the replication."""
+def _write_entry(map: MapSettings, kind: Kind, seal: bool) -> List[sql.Composed]:
     guarded = _REPLACE if kind is Kind.REPLACE else _UPSERT
     if kind is Kind.PUT_IF_ABSENT:
-        guarded += _IF_ABSENT
-    queries = ["BEGIN", *([_SEAL] if seal else []), guarded, _OUTCOME, "COMMIT", _AFTER]
-    return [_composed(map, query) for query in queries]
+        guarded += _IF_ABSENT_OR_EXPIRED if map.rows_expire else _IF_ABSENT
+    return [_composed(map, query) for query in (*([_SEAL] if seal else []), guarded, _OUTCOME)]
+
+
+def _write_user_row(table: TableStatements, kind: Kind, seal: bool, columns: Tuple[str, ...]) -> List[sql.Composed]:
+    writes = {Kind.PUT: table.put, Kind.PUT_IF_ABSENT: table.put_if_absent, Kind.REPLACE: table.replace}
+    written = table.remove() if kind is Kind.REMOVE else writes[kind](columns)
+    return [_verbatim(query) for query in (*([table.seal()] if seal else []), table.admit(), *written, table.outcome())]
 
 
 @lru_cache(maxsize=None)
 def read(map: MapSettings) -> sql.Composed:
-    return _composed(map, _READ)
+    return _verbatim(_of_table(map, map.shape).read()) if map.shape else _composed(map, _read(map))
+
+
+def _read(map: MapSettings) -> str:
+    return _READ_SHARED if map.shares_table else _READ
+
+
+def read_parameters(map: MapSettings, keys: List[Key]) -> Dict[str, Any]:
+    return {"maps": [map.name] * len(keys), "keys": keys}
 
 
 @lru_cache(maxsize=None)
 def read_on_standby(map: MapSettings) -> List[sql.Composed]:
-    return [_composed(map, _LOOK), _composed(map, _READ_ON_STANDBY)]
+    return [_composed(map, _LOOK), read(map) + _composed(map, _NOT_EXPIRING + _ON_STANDBY)]
 
 
 @lru_cache(maxsize=None)
 def locker(map: MapSettings) -> sql.Composed:
-    return _composed(map, _LOCKER)
+    return _verbatim(_of_table(map, map.shape).locker()) if map.shape else _composed(map, _LOCKER)
 
 
 @lru_cache(maxsize=None)
@@ -223,10 +273,26 @@ def lock_holders(map: MapSettings) -> sql.Composed:
     return _composed(map, _LOCK_HOLDERS)
 
 
+def _of_table(map: MapSettings, shape: TableShape) -> TableStatements:
+    return TableStatements(shape, KeyType.of(map).column_type)
+
+
+def _verbatim(text: str) -> sql.Composed:
+    """A user's names may contain braces and the marks that _composed looks for."""
+    return sql.Composed([sql.SQL(text)])
+
+
 def _composed(map: MapSettings, text: str) -> sql.Composed:
+    values = ValueType.of(map)
+    text = re.sub("<<(.*?)>>", r"\1" if map.shares_table else "", text)
+    text = re.sub(r"\[\[(.*?)]]", r"\1" if map.rows_expire else "", text)
+    table = sql.Identifier(map.schema, "entries")
     return sql.SQL(text).format(
-        table=sql.Identifier(map.schema, "entries"),
-        table_name=sql.Literal(sql.Identifier(map.schema, "entries").as_string(None)),
-        type=sql.SQL(_COLUMN_TYPES[map.value_format]),
-        as_written=sql.SQL("::text" if map.value_format is ValueFormat.JSON else ""),
+        table=table,
+        table_name=sql.SQL(_of_table(map, map.shape).name_literal) if map.shape else sql.Literal(table.as_string(None)),
+        row=sql.SQL("target" if map.shape else "entry"),
+        table_text=sql.Literal(f'"{map.schema}".entries'),
+        key_type=sql.SQL(KeyType.of(map).column_type),
+        type=sql.SQL(values.column_type),
+        as_written=sql.SQL(values.as_written),
     )

@@ -60,6 +60,13 @@ class Section:
             self._problem(node, key, f"is {node.value} where one of {', '.join(choices)} is expected")
         return str(node.value)
 
+    def flag(self, key: str) -> bool:
+        """Returns False if the key is missing."""
+        text = self.text(key, "false")
+        if text.lower() not in ("true", "false"):
+            self.problem(key, f"is {text} where true or false is expected")
+        return text.lower() == "true"
+
     def number(self, key: str, default: int, low: int, high: int) -> int:
         node = self._scalar(key)
         if node is None:

@@ -28,7 +28,8 @@ final class ArchitectureTest {
             .resideInAPackage("io.throughline.bench.compare..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.throughline.bench.load..")
-                    .and(not(resideInAnyPackage("..load.generator..", "..load.ledger..", "..load.proof.."))));
+                    .and(not(resideInAnyPackage(
+                            "..load.format..", "..load.generator..", "..load.ledger..", "..load.proof.."))));
 
     @ArchTest
     static final ArchRule packages_use_each_other_in_one_direction =

@@ -11,7 +11,7 @@ public final class GridOption {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "${GRID_DIR:-.grid}",
-            description = "Folder of the grid. Default: the environment's GRID_DIR, else .grid")
+            description = "The grid's folder. Default: the environment variable GRID_DIR, or else .grid")
     private Path dir = Path.of(".grid");
 
     public GridDirectory directory() {

@@ -4,10 +4,11 @@ import com.hazelcast.client.config.ClientConfig;
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState.Phase;
+import io.throughline.cli.local.ClusterName;
 import io.throughline.cli.local.GridParts;
 import io.throughline.cli.local.GridStart;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.LocalShards;
-import io.throughline.member.MemberProcess;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -50,8 +51,13 @@ public final class LocalGrid implements AutoCloseable {
         return parts.directory();
     }
 
+    /** @throws IllegalStateException if the grid is in front of an existing PostgreSQL, and so runs no servers */
     public LocalShards shards() {
-        return parts.shards();
+        LocalShards shards = parts.shards();
+        if (shards == null) {
+            throw new IllegalStateException("the grid in " + directory() + " runs no PostgreSQL servers of its own");
+        }
+        return shards;
     }
 
     /** In the order of their names; some may have ended. */
@@ -77,7 +83,7 @@ public final class LocalGrid implements AutoCloseable {
 
     /** For clients that connect to every member. */
     public ClientConfig clientConfig() {
-        return GridClients.config(parts.members().addresses());
+        return GridClients.config(parts.members().addresses()).setClusterName(ClusterName.of(directory()));
     }
 
     /** Writes grid.json anew if what it says has changed, such as a process id. */

@@ -1,6 +1,6 @@
 package io.throughline.cli;
 
-import io.throughline.member.MemberProcessBuilder;
+import io.throughline.localmembers.MemberProcessBuilder;
 import java.util.List;
 
 /** Where the members of a local grid are reached, and what each one's JVM is given beside what every member needs. */

@@ -1,6 +1,7 @@
 package io.throughline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.core.HazelcastInstance;
@@ -39,12 +40,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class AuditTest {
 
     private final SharedGrid grid;
+
+    /** The same grid by {@code --config}. Each test uses one of the two ways, which keeps the class quick. */
+    private final SharedGrid remote;
+
     private final RunningGrid running;
     private final HazelcastInstance client;
     private final IMap<String, String> map;
 
     AuditTest(SharedGrid grid) {
         this.grid = grid;
+        this.remote = grid.byConfig();
         this.running = RunningGrid.in(GridDirectory.at(grid.directory()));
         this.client = running.connect();
         this.map = client.getMap("kv");
@@ -64,7 +70,7 @@ class AuditTest {
     }
 
     private Connection superuser(String node) throws SQLException {
-        String address = running.state().shards().stream()
+        String address = GridDirectory.at(grid.directory()).existingState().shards().stream()
                 .flatMap(shard -> shard.nodes().stream())
                 .filter(known -> known.name().equals(node))
                 .findFirst()
@@ -73,7 +79,7 @@ class AuditTest {
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + address + "/throughline",
                 "postgres",
-                Secrets.read(running.directory().postgres().resolve("secrets/postgres.password")));
+                Secrets.read(grid.directory().resolve("postgres/secrets/postgres.password")));
     }
 
     private void sql(String node, String sql) throws SQLException {
@@ -125,7 +131,7 @@ class AuditTest {
         client.getMap("documents").set("audit-ü", new HazelcastJsonValue("{ \"grüß\": 1.00 }"), 60, TimeUnit.SECONDS);
         client.getMap("blobs").set("audit-b", new byte[] {0, -1, 10}, 60, TimeUnit.SECONDS);
         for (String other : List.of("documents", "blobs")) {
-            JsonNode report = grid.grid("audit", "--map", other, "--values", "--json")
+            JsonNode report = remote.grid("audit", "--map", other, "--values", "--json")
                     .expect(ExitCode.DONE)
                     .json();
             assertThat(report.path("entries").asInt()).isPositive();
@@ -135,14 +141,12 @@ class AuditTest {
 
     @Test
     void what_was_changed_behind_the_grids_back_is_named_and_what_is_in_memory_of_it_is_repaired() throws SQLException {
-        map.put("audit-changed", "as it was put", 60, TimeUnit.SECONDS);
+        map.put("audit-changed", "as it was put", 1, TimeUnit.HOURS);
         map.put("audit-astray", "a");
-        map.put("audit-brief", "lives five seconds");
         JsonNode changed = where("audit-changed");
         JsonNode astray = where("audit-astray");
         String primary = host(changed, "primary");
         sql(primary, "UPDATE kv.entries SET value = 'as someone else wrote it' WHERE key = 'audit-changed'");
-        sql(host(where("audit-brief"), "primary"), "UPDATE kv.entries SET value = 'b' WHERE key = 'audit-brief'");
         String other = host(astray, "primary").startsWith("shard-1/") ? "shard-2" : "shard-1";
         String otherPrimary = primaryOf(other);
         String insert = "INSERT INTO kv.entries (key, partition, value, written_at) VALUES ";
@@ -167,12 +171,24 @@ class AuditTest {
                     .containsExactlyInAnyOrder("memory", "shard", "partition");
             assertThat(report.path("differences").findValuesAsText("key"))
                     .containsExactlyInAnyOrder("audit-changed", "audit-astray", "audit-astray");
-            assertThat(report.path("passing").asInt()).isPositive(); // audit-brief
         } finally {
             sql(otherPrimary, "DELETE FROM kv.entries WHERE key = 'audit-astray'");
             map.put("audit-astray", "names its partition again");
         }
         grid.grid("audit").expect(ExitCode.DONE);
+    }
+
+    /** On a slow machine the entry may expire before the audit sees it, so the test tries again. */
+    @Test
+    void a_difference_that_ends_with_the_time_to_live_is_only_counted() {
+        String partition = where("audit-brief").path("partition").asText();
+        await().atMost(Duration.ofMinutes(3)).pollInSameThread().untilAsserted(() -> {
+            map.putTransient("audit-brief", "lives five seconds", 5, TimeUnit.SECONDS);
+            JsonNode report = grid.grid("audit", "--map", "kv", "--partitions", partition, "--json")
+                    .expect(ExitCode.DONE)
+                    .json();
+            assertThat(report.path("passing").asInt()).isPositive();
+        });
     }
 
     @Test
@@ -181,7 +197,10 @@ class AuditTest {
         sql(host(where("audit-only"), "primary"), "DELETE FROM kv.entries WHERE key = 'audit-only'");
         try {
             JsonNode found = only(
-                    grid.grid("audit", "--json", "--repair").expect(ExitCode.NO).json(), "audit-only");
+                    remote.grid("audit", "--json", "--repair")
+                            .expect(ExitCode.NO)
+                            .json(),
+                    "audit-only");
 
             assertThat(found.path("advice").asText()).contains("memory may hold the only copy");
             assertThat(map.get("audit-only")).isEqualTo("nowhere else");
@@ -220,14 +239,15 @@ class AuditTest {
         grid.grid("audit").expect(ExitCode.DONE);
     }
 
-    /** A standby can't be written, so a policy hides a row there: streaming is sound, and the row is not. */
+    /** A standby can't be written, so a view hides a row there: streaming is sound, and the row is not. */
     @Test
     void a_row_that_only_the_primary_has_is_named_with_the_standbys_that_miss_it() throws SQLException {
         map.put("audit-hidden", "on the primary only");
         String primary = host(where("audit-hidden"), "primary");
         sql(primary, """
-                CREATE POLICY hides ON kv.entries USING (key <> 'audit-hidden' OR NOT pg_is_in_recovery());
-                ALTER TABLE kv.entries ENABLE ROW LEVEL SECURITY""");
+                ALTER TABLE kv.entries RENAME TO all_entries;
+                CREATE VIEW kv.entries AS SELECT * FROM kv.all_entries WHERE key <> 'audit-hidden' OR NOT pg_is_in_recovery();
+                GRANT ALL ON kv.entries TO throughline""");
         try {
             JsonNode report = grid.grid("audit", "--json").expect(ExitCode.NO).json();
 
@@ -235,8 +255,8 @@ class AuditTest {
             assertThat(report.path("differences").findValuesAsText("key")).containsOnly("audit-hidden");
         } finally {
             sql(primary, """
-                    ALTER TABLE kv.entries DISABLE ROW LEVEL SECURITY;
-                    DROP POLICY hides ON kv.entries""");
+                    DROP VIEW kv.entries;
+                    ALTER TABLE kv.all_entries RENAME TO entries""");
         }
         grid.grid("audit").expect(ExitCode.DONE);
     }
@@ -248,10 +268,11 @@ class AuditTest {
             List<CompletableFuture<Integer>> load = new ArrayList<>();
             for (int thread = 0; thread < 4; thread++) {
                 int number = thread;
-                load.add(CompletableFuture.supplyAsync(() -> write(shards.map("kv"), number, stop)));
+                load.add(CompletableFuture.supplyAsync(() -> write(shards.map("kv", String.class), number, stop)));
             }
 
-            JsonNode report = grid.grid("audit", "--json").expect(ExitCode.DONE).json();
+            JsonNode report =
+                    remote.grid("audit", "--json").expect(ExitCode.DONE).json();
 
             stop.set(true);
             assertThat(report.path("passing").asInt()).isPositive();
@@ -273,6 +294,30 @@ class AuditTest {
             }
         }
         return writes;
+    }
+
+    @Test
+    void every_map_is_audited_unless_one_is_named() throws SQLException {
+        client.getMap("blobs").set("audit-all", new byte[] {1});
+        JsonNode where =
+                grid.grid("where", "--map", "blobs", "audit-all", "--json").json();
+        int wrong = (where.path("partition").asInt() + 1) % 271;
+        sql(host(where, "primary"), "UPDATE blobs.entries SET partition = " + wrong + " WHERE key = 'audit-all'");
+        try {
+            JsonNode report = remote.grid("audit", "--json").expect(ExitCode.NO).json();
+
+            assertThat(only(report, "audit-all").path("map").asText()).isEqualTo("blobs");
+            assertThat(report.path("maps").findValuesAsText("map")).containsExactly("kv", "documents", "blobs");
+            assertThat(report.path("maps").findValuesAsText("agrees")).containsExactly("true", "true", "false");
+            assertThat(grid.grid("audit", "--map", "kv", "--json")
+                            .expect(ExitCode.DONE)
+                            .json()
+                            .path("map")
+                            .asText())
+                    .isEqualTo("kv");
+        } finally {
+            client.getMap("blobs").set("audit-all", new byte[] {2});
+        }
     }
 
     @Test

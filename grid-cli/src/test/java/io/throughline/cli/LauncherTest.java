@@ -93,8 +93,8 @@ class LauncherTest {
     void it_is_built_on_first_use_and_again_when_a_source_is_newer() throws IOException {
         Launcher launcher = Launcher.bare(home);
         Path bin = launcher.program("mvn", """
-                echo '[INFO] Building Throughline bench 0.1.0-SNAPSHOT        [6/6]'
-                mkdir -p commands/target/lib && echo jar > commands/target/lib/a.jar
+                echo '[INFO] Building Throughline bench 0.2.0-SNAPSHOT        [6/6]'
+                mkdir -p release/commands/target/lib && echo jar > release/commands/target/lib/a.jar
                 echo built >> builds""");
         launcher.program(
                 "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 17' >&2; exit 0");
@@ -119,12 +119,12 @@ class LauncherTest {
                 "java", "echo \"$@\" | grep -q XshowSettings && echo 'java.specification.version = 17' >&2; exit 0");
         launcher.program("javac", "exit 0");
         Map<String, String> environment = Map.of("JAVA_HOME", "", "PATH", bin + ":/usr/bin:/bin");
-        Path jar = file("local-postgres/target/local-postgres-0.1.0-SNAPSHOT.jar", "jar");
-        file("commands/target/lib/local-postgres-0.1.0-SNAPSHOT.jar", "jar");
+        Path jar = file("local-postgres/target/local-postgres-0.2.0-SNAPSHOT.jar", "jar");
+        file("release/commands/target/lib/local-postgres-0.2.0-SNAPSHOT.jar", "jar");
 
         launcher.run(environment, "status").expect(ExitCode.DONE);
         assertThat(home.resolve("builds")).doesNotExist();
-        assertThat(home.resolve("target/grid/current/lib/local-postgres-0.1.0-SNAPSHOT.jar"))
+        assertThat(home.resolve("target/grid/current/lib/local-postgres-0.2.0-SNAPSHOT.jar"))
                 .hasContent("jar");
 
         Files.delete(home.resolve("target/grid/current"));
@@ -152,7 +152,8 @@ class LauncherTest {
     @Test
     void a_build_that_a_process_runs_from_is_kept_also_where_there_is_no_ps() throws IOException {
         Launcher launcher = Launcher.bare(home);
-        Path bin = launcher.program("mvn", "mkdir -p commands/target/lib && echo > commands/target/lib/a.jar");
+        Path bin = launcher.program(
+                "mvn", "mkdir -p release/commands/target/lib && echo > release/commands/target/lib/a.jar");
         launcher.program("ps", "exit 127");
         Path used = file("target/grid/build-1/lib/a.jar", "jar");
         Path unused = file("target/grid/build-2/lib/a.jar", "jar");
@@ -168,7 +169,8 @@ class LauncherTest {
     }
 
     @Test
-    void what_root_lacks_is_said_before_the_build() throws IOException, InterruptedException {
+    void what_root_lacks_is_said_before_the_build_unless_no_server_is_to_start()
+            throws IOException, InterruptedException {
         Launcher launcher = Launcher.bare(home);
         Path bin = launcher.program("mvn", "echo built >> builds; exit 1");
         ProcessBuilder builder = new ProcessBuilder(
@@ -176,7 +178,7 @@ class LauncherTest {
                         "--mount",
                         "sh",
                         "-c",
-                        "mount -t tmpfs -o ro tmpfs /var/lib || exit 99; exec \"$0\" up",
+                        "mount -t tmpfs -o ro tmpfs /var/lib || exit 99; exec \"$0\" up $OPTIONS",
                         home.resolve("grid").toString())
                 .directory(home.toFile())
                 .redirectErrorStream(true);
@@ -189,6 +191,10 @@ class LauncherTest {
 
         assertThat(said).contains("/var/lib").contains("--dir");
         assertThat(home.resolve("builds")).doesNotExist();
+
+        builder.environment().put("OPTIONS", "--postgres postgresql://127.0.0.1:1");
+        builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+        assertThat(home.resolve("builds")).exists();
     }
 
     private Path file(String name, String content) throws IOException {

@@ -19,9 +19,9 @@ class ModuleArrowsTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.throughline.mapstore.(batch|routing|row|schema|settings|shard|statement|store|writer)..",
+                    "io.throughline.mapstore.(batch|schema|settings|shard|statement|store|writer)..",
                     "io.throughline.localpostgres.(account|binaries|folder|postmaster|replication|watch)..",
-                    "io.throughline.member.*..");
+                    "io.throughline.member.(console|health|log|metrics|running)..");
 
     @ArchTest
     static final ArchRule nothing_uses_bench =

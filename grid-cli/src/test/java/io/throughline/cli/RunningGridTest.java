@@ -25,6 +25,8 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a user does with a grid that runs. */
 @ExtendWith(Grids.class)
@@ -32,18 +34,24 @@ class RunningGridTest {
 
     private final SharedGrid grid;
 
+    /** The same grid by {@code --config}. Most tests use one of the two ways, which keeps the class quick. */
+    private final SharedGrid remote;
+
     RunningGridTest(SharedGrid grid) {
         this.grid = grid;
+        this.remote = grid.byConfig();
     }
 
-    @Test
-    void a_value_that_was_put_is_got_and_after_remove_it_is_not() {
-        grid.grid("put", "kv", "first", "grüß dich").expect(ExitCode.DONE);
-        assertThat(grid.grid("get", "kv", "first").expect(ExitCode.DONE).out().strip())
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_value_that_was_put_is_got_and_after_remove_it_is_not(boolean byConfig) {
+        SharedGrid either = byConfig ? remote : grid;
+        either.grid("put", "kv", "first", "grüß dich").expect(ExitCode.DONE);
+        assertThat(either.grid("get", "kv", "first").expect(ExitCode.DONE).out().strip())
                 .isEqualTo("grüß dich");
 
-        grid.grid("remove", "kv", "first").expect(ExitCode.DONE);
-        Result gone = grid.grid("get", "kv", "first").expect(ExitCode.NO);
+        either.grid("remove", "kv", "first").expect(ExitCode.DONE);
+        Result gone = either.grid("get", "kv", "first").expect(ExitCode.NO);
         assertThat(gone.out()).isEmpty();
         assertThat(gone.err()).contains("no key 'first'");
     }
@@ -68,8 +76,10 @@ class RunningGridTest {
                 .isFalse();
     }
 
-    @Test
-    void json_output_has_every_field_that_is_promised(@TempDir Path folder) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void json_output_has_every_field_that_is_promised(boolean byConfig, @TempDir Path folder) throws IOException {
+        SharedGrid either = byConfig ? remote : grid;
         Set<String> printed = fields(InProcess.grid("size", "--json").json())
                 .map("size"::concat)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -84,7 +94,7 @@ class RunningGridTest {
                 "import kv " + folder.resolve("kv.ndjson"),
                 "remove kv field")) {
             String[] arguments = (command + " --json").split(" ");
-            fields(grid.grid(arguments).json()).forEach(field -> printed.add(arguments[0] + field));
+            fields(either.grid(arguments).json()).forEach(field -> printed.add(arguments[0] + field));
         }
 
         assertThat(printed)
@@ -103,9 +113,9 @@ class RunningGridTest {
     @Test
     void a_json_document_reads_back_byte_for_byte() {
         String document = "{ \"b\": 1.00,\"a\":[1e400 ] }";
-        grid.grid("put", "documents", "d", document).expect(ExitCode.DONE);
+        remote.grid("put", "documents", "d", document).expect(ExitCode.DONE);
 
-        assertThat(grid.grid("get", "documents", "d")
+        assertThat(remote.grid("get", "documents", "d")
                         .expect(ExitCode.DONE)
                         .out()
                         .strip())
@@ -118,17 +128,17 @@ class RunningGridTest {
         Path in = Files.write(grid.newFile("in.bin"), bytes);
         Path out = grid.newFile("out.bin");
 
-        grid.grid("put", "blobs", "b", "--file", in.toString()).expect(ExitCode.DONE);
+        remote.grid("put", "blobs", "b", "--file", in.toString()).expect(ExitCode.DONE);
 
-        assertThat(grid.grid("get", "blobs", "b").expect(ExitCode.DONE).out().strip())
+        assertThat(remote.grid("get", "blobs", "b").expect(ExitCode.DONE).out().strip())
                 .isEqualTo("AAH/CgA=");
-        grid.grid("get", "blobs", "b", "--out", out.toString()).expect(ExitCode.DONE);
+        remote.grid("get", "blobs", "b", "--out", out.toString()).expect(ExitCode.DONE);
         assertThat(out).hasBinaryContent(bytes);
         Files.delete(out);
-        grid.grid("get", "blobs", "b", "--out", out.toString(), "--json").expect(ExitCode.DONE);
+        remote.grid("get", "blobs", "b", "--out", out.toString(), "--json").expect(ExitCode.DONE);
         assertThat(out).hasBinaryContent(bytes);
-        grid.grid("put", "blobs", "b", "AAE=").expect(ExitCode.DONE);
-        assertThat(grid.grid("put", "blobs", "b", "no base64!")
+        remote.grid("put", "blobs", "b", "AAE=").expect(ExitCode.DONE);
+        assertThat(remote.grid("put", "blobs", "b", "no base64!")
                         .expect(ExitCode.REFUSED)
                         .err())
                 .contains("--file");
@@ -149,17 +159,19 @@ class RunningGridTest {
 
     @Test
     void an_unknown_map_is_named_with_those_that_there_are() {
-        assertThat(grid.grid("get", "cache", "a").expect(ExitCode.USAGE).err())
+        assertThat(remote.grid("get", "cache", "a").expect(ExitCode.USAGE).err())
                 .contains("no map 'cache'")
                 .contains("kv, documents, blobs");
     }
 
-    @Test
-    void where_shows_partition_members_shard_and_the_row_on_every_node() {
-        grid.grid("put", "kv", "lost?", "here").expect(ExitCode.DONE);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void where_shows_partition_members_shard_and_the_row_on_every_node(boolean byConfig) {
+        SharedGrid either = byConfig ? remote : grid;
+        either.grid("put", "kv", "lost?", "here").expect(ExitCode.DONE);
 
         JsonNode where =
-                grid.grid("where", "lost?", "--json").expect(ExitCode.DONE).json();
+                either.grid("where", "lost?", "--json").expect(ExitCode.DONE).json();
 
         assertThat(where.path("partition").asInt()).isBetween(0, 270);
         assertThat(where.path("owner").asText()).startsWith("member-");
@@ -174,7 +186,8 @@ class RunningGridTest {
         });
         assertThat(where.path("rows").findValuesAsText("role"))
                 .containsExactlyInAnyOrder("primary", "standby", "standby");
-        assertThat(grid.grid("where", "never put").expect(ExitCode.DONE).out()).contains("no row");
+        assertThat(either.grid("where", "never put").expect(ExitCode.DONE).out())
+                .contains("no row");
     }
 
     @Test
@@ -253,9 +266,9 @@ class RunningGridTest {
 
     @Test
     void from_the_shell_a_put_is_got_by_another_process() {
-        grid.launch("put", "kv", "shell", "yes").expect(ExitCode.DONE);
+        remote.launch("put", "kv", "shell", "yes").expect(ExitCode.DONE);
 
-        Result got = grid.launch("get", "kv", "shell").expect(ExitCode.DONE);
+        Result got = remote.launch("get", "kv", "shell").expect(ExitCode.DONE);
         assertThat(got.out()).isEqualTo("yes\n");
         assertThat(got.err()).isEmpty();
     }

@@ -55,8 +55,9 @@ class StatusTest {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(firstLine())
                             .isEqualTo("An acknowledged write is safe now, but some are not taken: shard-1:"
-                                    + " synchronous_standby_names is empty: its writes are on one machine only. A superuser sets it, by"
-                                    + " ALTER SYSTEM."));
+                                    + " synchronous_standby_names is empty: its writes are on one machine only. Name its standbys"
+                                    + " there, or, if it is not meant to have any, set durability to provider or single in"
+                                    + " throughline.yaml."));
 
             onPrimary("ALTER SYSTEM RESET synchronous_standby_names", "ALTER SYSTEM SET fsync = off");
             await().atMost(Duration.ofMinutes(1))

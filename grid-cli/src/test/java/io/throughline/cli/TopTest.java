@@ -1,12 +1,19 @@
 package io.throughline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.cli.fixture.Grids;
+import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(Grids.class)
 class TopTest {
@@ -29,10 +36,37 @@ class TopTest {
                 .hasSize(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"q, 0", "\\003, 130"})
+    void a_key_ends_it_and_the_terminal_has_its_settings_back(String key, int status, SharedGrid grid)
+            throws IOException {
+        assumeTrue(
+                grid.shell("script --version").out().contains("util-linux"),
+                "needs script of util-linux (Debian's package bsdutils) for a terminal");
+        Path folder = Files.createTempDirectory(grid.newFile(""), "top");
+        // The key is typed as soon as top has taken the terminal, which it does after its first table.
+        Files.writeString(folder.resolve("session"), """
+                trap : INT
+                tty > tty; stty -g > before
+                %s top
+                echo $? > status; stty -g > after
+                """.formatted(grid.newFile("grid")));
+
+        Result shown = grid.byConfig().shell("""
+                cd %s
+                { for _ in $(seq 600); do stty -F "$(cat tty)" | grep -q -- -icanon && break; sleep 0.1; done; printf '%s'; } \\
+                  | SHELL=/bin/bash timeout 90 env --default-signal=INT script -qc 'exec bash session' /dev/null
+                """.formatted(folder, key));
+
+        assertThat(shown.out()).contains("of 3 members ready");
+        assertThat(folder.resolve("status")).hasContent(Integer.toString(status));
+        assertThat(folder.resolve("after")).hasSameTextualContentAs(folder.resolve("before"));
+    }
+
     @Test
     void a_members_address_is_taken_without_http(SharedGrid grid) {
-        String health = RunningGrid.in(new GridDirectory(grid.directory()))
-                .state()
+        String health = GridDirectory.at(grid.directory())
+                .existingState()
                 .healthUrls()
                 .get(0)
                 .getRawAuthority();

@@ -44,8 +44,12 @@ class TransferTest {
 
     private final SharedGrid grid;
 
+    /** The same grid by {@code --config}. Each test uses one of the two ways, which keeps the class quick. */
+    private final SharedGrid remote;
+
     TransferTest(SharedGrid grid) {
         this.grid = grid;
+        this.remote = grid.byConfig();
     }
 
     private Path file(String name, List<String> lines) throws IOException {
@@ -80,7 +84,7 @@ class TransferTest {
     void csv_goes_in_and_comes_out_the_same() throws IOException {
         Path file = file("in.csv", List.of("id,ignored,body", "c-1,x,\"a,b \"\"c\"\"\"", "c-2,x,", "c-3,x,plain"));
 
-        grid.grid("import", "kv", file.toString(), "--key-column", "id", "--value-column", "body")
+        remote.grid("import", "kv", file.toString(), "--key-column", "id", "--value-column", "body")
                 .expect(ExitCode.DONE);
 
         assertThat(exported("kv", "out.csv", "c-"))
@@ -133,14 +137,14 @@ class TransferTest {
     void documents_and_bytes_keep_every_byte() throws IOException {
         List<String> documents =
                 List.of("{\"key\":\"j-1\",\"value\":{ \"x\": 1.00, \"x\":[] }}", "{\"key\":\"j-2\",\"value\":null}");
-        grid.grid("import", "documents", file("docs.ndjson", documents).toString())
+        remote.grid("import", "documents", file("docs.ndjson", documents).toString())
                 .expect(ExitCode.DONE);
         assertThat(exported("documents", "docs-out.ndjson", "\"j-")).isEqualTo(Set.copyOf(documents));
 
         String base64 = Base64.getEncoder().encodeToString(new byte[] {0, -1, 10, 13});
         List<String> bytes =
                 List.of("{\"key\":\"y-1\",\"value\":\"" + base64 + "\"}", "{\"key\":\"y-2\",\"value\":\"\"}");
-        grid.grid("import", "blobs", file("bytes.ndjson", bytes).toString()).expect(ExitCode.DONE);
+        remote.grid("import", "blobs", file("bytes.ndjson", bytes).toString()).expect(ExitCode.DONE);
         assertThat(exported("blobs", "bytes-out.ndjson", "\"y-")).isEqualTo(Set.copyOf(bytes));
     }
 
@@ -150,7 +154,7 @@ class TransferTest {
                 "bad.ndjson",
                 List.of("{\"key\":\"m-1\",\"value\":\"1\"}", "{\"key\":\"m-2\"", "{\"key\":\"m-3\",\"value\":\"3\"}"));
 
-        Result first = grid.grid("import", "kv", file.toString()).expect(ExitCode.BAD_INPUT);
+        Result first = remote.grid("import", "kv", file.toString()).expect(ExitCode.BAD_INPUT);
         assertThat(first.err()).contains("line 2: not JSON").contains("goes on from line 2");
 
         file(
@@ -159,11 +163,11 @@ class TransferTest {
                         "{\"key\":\"m-1\",\"value\":\"1\"}",
                         "{\"key\":\"m-2\",\"value\":\"2\"}",
                         "{\"key\":\"m-3\",\"value\":\"3\"}"));
-        Result second = grid.grid("import", "kv", file.toString(), "--json").expect(ExitCode.DONE);
+        Result second = remote.grid("import", "kv", file.toString(), "--json").expect(ExitCode.DONE);
         assertThat(second.json().path("fromLine").asInt()).isEqualTo(2);
         assertThat(second.json().path("written").asInt()).isEqualTo(2);
         assertThat(grid.newFile("bad.ndjson.checkpoint")).doesNotExist();
-        assertThat(grid.grid("get", "kv", "m-3").expect(ExitCode.DONE).out()).contains("3");
+        assertThat(remote.grid("get", "kv", "m-3").expect(ExitCode.DONE).out()).contains("3");
     }
 
     @Test
@@ -198,15 +202,15 @@ class TransferTest {
 
     @Test
     void a_name_that_ends_in_gz_is_exported_as_gzip_and_imported_again() throws IOException {
-        grid.grid("put", "blobs", "gzipped", "AAEC").expect(ExitCode.DONE);
+        remote.grid("put", "blobs", "gzipped", "AAEC").expect(ExitCode.DONE);
         Path file = grid.newFile("blobs.csv.gz");
 
-        grid.grid("export", "blobs", file.toString()).expect(ExitCode.DONE);
-        grid.grid("remove", "blobs", "gzipped").expect(ExitCode.DONE);
-        grid.grid("import", "blobs", file.toString()).expect(ExitCode.DONE);
+        remote.grid("export", "blobs", file.toString()).expect(ExitCode.DONE);
+        remote.grid("remove", "blobs", "gzipped").expect(ExitCode.DONE);
+        remote.grid("import", "blobs", file.toString()).expect(ExitCode.DONE);
 
-        assertThat(grid.shell("gzip -dc " + file).expect(ExitCode.DONE).out()).contains("gzipped,AAEC\n");
-        assertThat(grid.grid("get", "blobs", "gzipped").out().strip()).isEqualTo("AAEC");
+        assertThat(remote.shell("gzip -dc " + file).expect(ExitCode.DONE).out()).contains("gzipped,AAEC\n");
+        assertThat(remote.grid("get", "blobs", "gzipped").out().strip()).isEqualTo("AAEC");
     }
 
     @Test
@@ -401,14 +405,14 @@ class TransferTest {
 
     @Test
     void to_and_from_standard_streams() {
-        Result out = grid.launch("export", "blobs", "-", "--format", "csv").expect(ExitCode.DONE);
+        Result out = remote.launch("export", "blobs", "-", "--format", "csv").expect(ExitCode.DONE);
 
         assertThat(out.out()).startsWith("key,value\n");
         assertThat(out.err()).contains("entries");
-        assertThat(grid.shell("grid export kv - 2> /dev/null | grid import kv -")
+        assertThat(remote.shell("grid export kv - 2> /dev/null | grid import kv -")
                         .expect(ExitCode.DONE)
                         .out())
-                .contains("entries written");
+                .contains(" written in ");
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.SharedGrid;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The life of one {@code up}: what outlives it, how it ends, what comes after. In order, as each start costs seconds. */
 @ExtendWith(Grids.class)
@@ -39,6 +43,12 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpTest {
+
+    private static final String TYPED_MAPS = """
+              longs: {key-format: long, value-format: text}
+              integers: {key-format: integer, value-format: text}
+              uuids: {key-format: uuid, value-format: text}
+            """;
 
     private final ForegroundUp up;
     private SharedGrid beside;
@@ -130,7 +140,7 @@ class UpTest {
         Files.writeString(
                 settings,
                 Files.readString(settings)
-                        .replace("  blobs:", "  papers: {value-format: json}\n  blobs:")
+                        .replace("  blobs:", TYPED_MAPS + "  papers: {value-format: json}\n  blobs:")
                         .replace("undeclared-maps: refuse", "read: {from: standby}"));
 
         // Alone it is a majority of the members that the grid is now meant to have.
@@ -169,8 +179,91 @@ class UpTest {
                                 .contains("maps in memory only: orders"));
     }
 
-    @Test
+    @ParameterizedTest
     @Order(5)
+    @CsvSource({
+        "longs, +0042, 42, -9223372036854775808",
+        "integers, -7, -7, 2147483647",
+        "uuids, {0F8FAD5B-D9CB-469F-A165-70867728950E}, 0f8fad5b-d9cb-469f-a165-70867728950e, ffffffff-0000-0000-0000-000000000000"
+    })
+    void every_command_takes_the_keys_of_its_map(String map, String typed, String key, String other)
+            throws IOException {
+        up.grid("put", map, typed, "first").expect(ExitCode.DONE);
+        assertThat(up.grid("get", map, key).expect(ExitCode.DONE).out()).contains("first");
+        assertThat(up.grid("where", "--map", map, typed).expect(ExitCode.DONE).out())
+                .contains("5 bytes: first");
+        assertThat(up.grid("get", map, "1.000").expect(ExitCode.USAGE).err())
+                .contains("the key '1.000' is not", "key-format");
+
+        Path csv = Files.writeString(up.home().resolve(map + ".csv"), "key;value\n1,5;bad\n" + other + ";second\n");
+        assertThat(up.grid("import", map, csv.toString())
+                        .expect(ExitCode.BAD_INPUT)
+                        .err())
+                .contains("line 2", "the key '1,5'");
+        up.grid("import", map, csv.toString(), "--skip-bad", "--restart");
+        up.grid("audit", "--map", map).expect(ExitCode.DONE);
+
+        Path export = up.home().resolve(map + ".ndjson");
+        up.grid("export", map, export.toString()).expect(ExitCode.DONE);
+        assertThat(Files.readAllLines(export))
+                .containsExactlyInAnyOrder(
+                        "{\"key\":\"" + key + "\",\"value\":\"first\"}",
+                        "{\"key\":\"" + other + "\",\"value\":\"second\"}");
+        up.grid("remove", map, key).expect(ExitCode.DONE);
+        up.grid("get", map, key).expect(ExitCode.NO);
+        up.grid("import", map, export.toString()).expect(ExitCode.DONE);
+        assertThat(up.grid("get", map, key).expect(ExitCode.DONE).out()).contains("first");
+    }
+
+    @Test
+    @Order(6)
+    void with_any_map_the_commands_find_the_maps_that_applications_have_made() throws IOException {
+        up.grid("up", "--any-map").expect(ExitCode.BUSY);
+        up.grid("down").expect(ExitCode.DONE);
+        up.launch("up", "--detach", "--any-map").expect(ExitCode.DONE);
+
+        up.grid("put", "Shop's carts", "a", "first").expect(ExitCode.DONE);
+        up.grid("put", "visits", "a", "other").expect(ExitCode.DONE);
+
+        assertThat(up.grid("status").out()).contains("blobs, Shop's carts, visits");
+        assertThat(up.status().path("maps").findValuesAsText("name")).endsWith("Shop's carts", "visits");
+        assertThat(up.grid("export", "--list").expect(ExitCode.DONE).out().lines())
+                .endsWith("blobs", "Shop's carts", "visits");
+        assertThat(up.grid("audit", "--json").expect(ExitCode.DONE).json().path("maps"))
+                .filteredOn(map -> map.path("map").asText().equals("visits"))
+                .singleElement()
+                .satisfies(map -> assertThat(map.path("rows").asInt()).isOne());
+        Path export = up.home().resolve("carts.ndjson");
+        assertThat(up.grid("export", "vists", export.toString())
+                        .expect(ExitCode.USAGE)
+                        .err())
+                .contains("has no entries", "visits");
+        up.grid("export", "Shop's carts", export.toString()).expect(ExitCode.DONE);
+        assertThat(Files.readString(export)).contains("first").doesNotContain("other");
+        up.grid("import", "copy", export.toString()).expect(ExitCode.DONE);
+        assertThat(up.grid("get", "copy", "a").expect(ExitCode.DONE).out()).contains("first");
+        assertThat(up.grid("where", "--map", "visits", "a")
+                        .expect(ExitCode.DONE)
+                        .out())
+                .contains("other");
+
+        URI member =
+                URI.create(up.status().path("members").path(0).path("health").asText());
+        soon().untilAsserted(() -> assertThat(page(member, "/metrics"))
+                .containsPattern("throughline_map_puts_total\\{map=\"\\*\".*} [1-9]")
+                .doesNotContain("visits"));
+        soon().untilAsserted(
+                        () -> assertThat(page(member, "/console/grid.json")).contains("\"visits\""));
+    }
+
+    private static String page(URI member, String path) throws IOException {
+        try (InputStream page = member.resolve(path).toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    @Order(7)
     void down_after_a_killed_up_leaves_nothing_running() {
         ProcessHandle.of(up.status().path("upPid").asLong()).ifPresent(ProcessHandle::destroyForcibly);
         JsonNode status = up.status();
@@ -184,13 +277,13 @@ class UpTest {
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     void the_number_of_shards_can_not_be_changed_once_the_grid_is_made() {
         assertThat(up.grid("up", "--shards", "2").expect(ExitCode.FAILED).err()).contains("shard");
     }
 
     @Test
-    @Order(7)
+    @Order(9)
     void destroy_deletes_the_data_wherever_it_is() throws IOException {
         Path data = up.directory().postgres().toRealPath();
         assertThat(data.startsWith(up.home()))

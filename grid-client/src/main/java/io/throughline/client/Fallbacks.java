@@ -6,6 +6,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.FallbackConfig;
 import io.throughline.mapstore.direct.DirectGrid;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,7 +31,8 @@ final class Fallbacks implements AutoCloseable {
     private final Invalidations invalidations;
     private final ClientMeters meters;
     private final ScheduledThreadPoolExecutor timer = newTimer();
-    private final ExecutorService completions = newCompletions();
+    private final ExecutorService completions = newPool("throughline-client");
+    private final ExecutorService deserializers = newPool("throughline-client-deserializer");
 
     Fallbacks(HazelcastInstance hazelcast, DirectGrid shards, MeterRegistry registry) {
         this.config = shards.config().fallback();
@@ -52,7 +54,7 @@ final class Fallbacks implements AutoCloseable {
     }
 
     /** What comes after it was closed is run by whoever brings it: an outcome must not get lost. */
-    private static ExecutorService newCompletions() {
+    private static ExecutorService newPool(String name) {
         int threads = Math.max(2, Runtime.getRuntime().availableProcessors());
         return new ThreadPoolExecutor(
                 threads,
@@ -60,7 +62,7 @@ final class Fallbacks implements AutoCloseable {
                 0,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                task -> daemon(task, "throughline-client"),
+                task -> daemon(task, name),
                 (task, closed) -> task.run());
     }
 
@@ -123,6 +125,11 @@ final class Fallbacks implements AutoCloseable {
         return completions;
     }
 
+    /** Where objects that came from a shard are deserialized. That can wait for a member's Compact schema, which no lane may do. */
+    Executor deserializers() {
+        return deserializers;
+    }
+
     @Override
     public void close() {
         timer.shutdown(); // what waits for the cache still goes to its shard in time
@@ -134,6 +141,7 @@ final class Fallbacks implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         lanes.values().forEach(DirectLane::close);
+        deserializers.shutdown();
         completions.shutdown();
     }
 }

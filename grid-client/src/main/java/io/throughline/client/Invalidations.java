@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,7 +37,7 @@ final class Invalidations {
     }
 
     /** From now on this client reads the key from its shard. Completes when the cache has been told, or never could be. */
-    CompletableFuture<Void> of(String map, String key) {
+    CompletableFuture<Void> of(String map, Object key) {
         if (unanswered.incrementAndGet() > MOST) {
             unanswered.decrementAndGet();
             overlay.add(map, key);
@@ -52,7 +53,7 @@ final class Invalidations {
         return told;
     }
 
-    private void tell(String map, String key, long deadlineNanos, CompletableFuture<Void> told) {
+    private void tell(String map, Object key, long deadlineNanos, CompletableFuture<Void> told) {
         Stages.whenDone(evict(map, key), (evicted, failure) -> {
             if (failure == null || System.nanoTime() - deadlineNanos >= 0) {
                 told.complete(null);
@@ -62,7 +63,7 @@ final class Invalidations {
         });
     }
 
-    private CompletableFuture<?> evict(String map, String key) {
+    private CompletableFuture<?> evict(String map, Object key) {
         try {
             return evictor.evict(map, key);
         } catch (RuntimeException notSent) {
@@ -70,7 +71,7 @@ final class Invalidations {
         }
     }
 
-    private void again(String map, String key, long deadlineNanos, CompletableFuture<Void> told) {
+    private void again(String map, Object key, long deadlineNanos, CompletableFuture<Void> told) {
         try {
             var unused =
                     timer.schedule(() -> tell(map, key, deadlineNanos, told), PAUSE.toMillis(), TimeUnit.MILLISECONDS);

@@ -28,6 +28,8 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
         LOCKED,
         /** This client's clock was ahead, so nothing was stored, and no copy could be sealed out with such a deadline. */
         AHEAD,
+        /** A trigger or a rule has skipped or changed it. The shard could not tell that from a later write. */
+        ALTERED,
         /** The shard itself has to say. */
         ASK_THE_SHARD
     }
@@ -67,10 +69,17 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
                     VALUE_TEXT_INVALID,
                     VALUE_JSON_INVALID,
                     ENVELOPE_INVALID,
+                    ROW_DAMAGED,
+                    SCHEMA_MISSING,
+                    WHOLE_MAP_REFUSED,
+                    ANSWER_TOO_LARGE,
+                    CALL_INCOMPLETE,
+                    EXPIRY_UNSUPPORTED,
                     CLIENT_CLOSED -> refused ? Kind.REFUSED : Kind.ASK_THE_SHARD;
             case DATABASE_REFUSED, OVERLOADED, SHARD_UNAVAILABLE, NOT_REPLICATED ->
                 refused ? Kind.REFUSED_BY_THIS_MEMBER : Kind.ASK_THE_SHARD;
             case ATTEMPT_REPEATED -> Kind.WRITTEN;
+            case WRITE_ALTERED -> Kind.ALTERED;
             case ATTEMPT_OVERTAKEN -> Kind.LATE;
             case CLOCK_SKEW -> refused ? Kind.AHEAD : Kind.ASK_THE_SHARD;
             case ROW_LOCKED -> refused ? Kind.LOCKED : Kind.ASK_THE_SHARD;

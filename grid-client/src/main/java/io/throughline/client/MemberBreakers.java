@@ -66,7 +66,7 @@ final class MemberBreakers {
 
     /** Null where the member that owns this key is known to be slow. */
     @Nullable
-    Permit ask(String key, String shard, Work work) {
+    Permit ask(Object key, String shard, Work work) {
         UUID owner = ownerOf(key);
         CircuitBreaker breaker =
                 breakers.get(new Place(owner, shard, work), place -> CircuitBreaker.of(place.toString(), config));
@@ -74,11 +74,11 @@ final class MemberBreakers {
     }
 
     /** Whether the member that was asked still owns the key: else another may have been asked after it. */
-    boolean stillOwns(Permit permit, String key) {
+    boolean stillOwns(Permit permit, Object key) {
         return permit.member.equals(ownerOf(key));
     }
 
-    private UUID ownerOf(String key) {
+    private UUID ownerOf(Object key) {
         try {
             Partition partition = hazelcast.getPartitionService().getPartition(key);
             Member owner = partition.getOwner();

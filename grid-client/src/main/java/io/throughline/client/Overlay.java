@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentMap;
  */
 final class Overlay {
 
-    private record MapKey(String map, String key) {}
+    private record MapKey(String map, Object key) {}
 
     private final Cache<MapKey, Boolean> recent;
     private final ConcurrentMap<MapKey, Integer> evicting = new ConcurrentHashMap<>();
@@ -26,21 +26,21 @@ final class Overlay {
     }
 
     /** For one time to live from now. */
-    void add(String map, String key) {
+    void add(String map, Object key) {
         recent.put(new MapKey(map, key), true);
     }
 
     /** Until as many evictions have ended, and for one time to live from there. */
-    void evictionBegins(String map, String key) {
+    void evictionBegins(String map, Object key) {
         evicting.merge(new MapKey(map, key), 1, Integer::sum);
     }
 
-    void evictionEnds(String map, String key) {
+    void evictionEnds(String map, Object key) {
         add(map, key);
         evicting.computeIfPresent(new MapKey(map, key), (entry, count) -> count == 1 ? null : count - 1);
     }
 
-    boolean has(String map, String key) {
+    boolean has(String map, Object key) {
         MapKey entry = new MapKey(map, key);
         return evicting.containsKey(entry) || recent.getIfPresent(entry) != null;
     }

@@ -1,13 +1,14 @@
 package io.throughline.client;
 
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.direct.DirectGrid;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 
 /**
@@ -42,23 +43,41 @@ public final class ResilientGrid implements AutoCloseable {
      * Reads the configuration and asks a shard which of them owns what.
      *
      * @param hazelcast a client or a member; stays the caller's to shut down
-     * @param throughlineYaml as the members', without {@code migration}: a client has no use for the owner's password
+     * @param throughlineYaml the members' file. Its {@code migration} block is skipped, so a client needs no owner's password
      * @throws GridConfigException if the file can't be used as it is
      * @throws StartRefusedException if no shard answers within {@code connections.start-timeout}, or none of this grid does
      */
     public static ResilientGrid open(HazelcastInstance hazelcast, Path throughlineYaml, MeterRegistry meters) {
-        DirectGrid shards = DirectGrid.open(new GridConfigReader().read(throughlineYaml), meters);
+        if (!HazelcastRuntime.byteOrderOf(hazelcast).equals(ByteOrder.BIG_ENDIAN)) {
+            throw new GridConfigException(
+                    "the Hazelcast instance serializes in little-endian order, so its keys would"
+                            + " be written to the wrong shards. Remove byte-order and use-native-byte-order from its configuration.");
+        }
+        DirectGrid shards = DirectGrid.open(new GridConfigReader().readWithoutMigration(throughlineYaml), meters);
         return new ResilientGrid(hazelcast, shards, meters);
     }
 
     /**
+     * Opens a map that has text keys.
+     *
      * @param <V> as the map's {@code value-format} has it: {@code String} for text, {@code HazelcastJsonValue} for json,
-     *     {@code byte[]} for binary; another type is refused by the first operation that meets it
-     * @throws GridConfigException if throughline.yaml has no such map
+     *     {@code byte[]} for binary, every class for any, a Compact class for columns; another type is refused by the first operation that meets it
+     * @throws GridConfigException if throughline.yaml has no such map, or the map has another {@code key-format}
      */
     public <V> ResilientMap<V> map(String name) {
-        IMap<String, Object> map = hazelcast.getMap(name);
-        return new ResilientMap<>(map, CacheReader.of(hazelcast, map), shards.map(name), fallbacks);
+        return new ResilientMap<>(hazelcast, name, shards.map(name, String.class), fallbacks);
+    }
+
+    /**
+     * Opens a map with any {@code key-format}, for example {@code grid.map("orders", Long.class)}.
+     *
+     * @param keyType {@code String} for text, {@code Long} for long, {@code Integer} for integer, {@code UUID} for uuid, and the
+     *     class of your keys for any
+     * @param <V> as for {@link #map(String)}
+     * @throws GridConfigException if throughline.yaml has no such map, or the map's keys have another type
+     */
+    public <K, V> ResilientKeyedMap<K, V> map(String name, Class<K> keyType) {
+        return new ResilientKeyedMap<>(hazelcast, name, shards.map(name, keyType), fallbacks);
     }
 
     /**

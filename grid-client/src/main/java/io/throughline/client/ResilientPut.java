@@ -6,6 +6,7 @@ import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.direct.DirectOperation;
@@ -14,7 +15,9 @@ import io.throughline.mapstore.direct.RowLockedException;
 import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.direct.SentAttempt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResilientPut {
 
-    private final IMap<String, Object> map;
+    private final IMap<Object, Object> map;
     private final DirectOperation operation;
+
+    /** The application's own object, by which its Near Cache knows the entry. */
+    private final Object key;
+
     private final Object value;
     private final Fallbacks fallbacks;
     private final CompletableFuture<ServedBy> result = new CompletableFuture<>();
@@ -36,9 +43,10 @@ final class ResilientPut {
     private final Sending sending;
     private volatile boolean attemptRefused;
 
-    ResilientPut(IMap<String, Object> map, DirectOperation operation, Object value, Fallbacks fallbacks) {
+    ResilientPut(IMap<Object, Object> map, DirectOperation operation, Object key, Object value, Fallbacks fallbacks) {
         this.map = map;
         this.operation = operation;
+        this.key = key;
         this.value = value;
         this.fallbacks = fallbacks;
         this.sending = new Sending(fallbacks.config().directTimeout(), true);
@@ -70,8 +78,11 @@ final class ResilientPut {
 
     private CompletableFuture<Void> send(Attempt attempt) {
         try {
-            return map.setAsync(operation.key(), new AttemptEnvelope(attempt, value))
-                    .toCompletableFuture();
+            AttemptEnvelope envelope = new AttemptEnvelope(attempt, value);
+            CompletionStage<Void> answer = operation.ttlMillis() == 0
+                    ? map.setAsync(key, envelope)
+                    : map.setAsync(key, envelope, operation.ttlMillis(), TimeUnit.MILLISECONDS);
+            return answer.toCompletableFuture();
         } catch (RuntimeException notSent) {
             return CompletableFuture.failedFuture(notSent);
         }
@@ -97,12 +108,12 @@ final class ResilientPut {
             permit.answered();
             result.completeExceptionally(answer.refusal(failure));
         } else {
-            goOn(permit, attempt, answer.kind());
+            goOn(permit, attempt, answer);
         }
     }
 
-    private void goOn(Permit permit, SentAttempt attempt, Kind answer) {
-        switch (answer) {
+    private void goOn(Permit permit, SentAttempt attempt, MemberAnswer answer) {
+        switch (answer.kind()) {
             case WRITTEN -> {
                 permit.answered();
                 invalidate();
@@ -119,6 +130,11 @@ final class ResilientPut {
             case AHEAD -> {
                 permit.answered();
                 fallBack(null, null);
+            }
+            case ALTERED -> {
+                permit.answered();
+                invalidate();
+                result.completeExceptionally(new UnknownOutcomeException(answer.code(), answer.story(), null));
             }
             case REFUSED, REFUSED_BY_THIS_MEMBER, ASK_THE_SHARD -> fallBack(permit, attempt);
         }

@@ -5,6 +5,7 @@ import io.throughline.client.MemberBreakers.Work;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.direct.DirectRead;
 import io.throughline.mapstore.direct.Sending;
+import io.throughline.mapstore.hazelcast.access.CacheReader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,15 +20,17 @@ final class ResilientRead<V> {
     private final String map;
     private final CacheReader cache;
     private final DirectRead read;
+    private final RowObjects objects;
     private final Fallbacks fallbacks;
     private final CompletableFuture<Reading<V>> result = new CompletableFuture<>();
     private final AtomicBoolean decided = new AtomicBoolean();
     private final Sending sending;
 
-    ResilientRead(String map, CacheReader cache, DirectRead read, Fallbacks fallbacks) {
+    ResilientRead(String map, CacheReader cache, DirectRead read, RowObjects objects, Fallbacks fallbacks) {
         this.map = map;
         this.cache = cache;
         this.read = read;
+        this.objects = objects;
         this.fallbacks = fallbacks;
         this.sending = new Sending(fallbacks.config().directTimeout());
     }
@@ -84,7 +87,7 @@ final class ResilientRead<V> {
                 permit.answered();
                 result.completeExceptionally(answer.refusal(failure));
             }
-            case WRITTEN, LATE, LOCKED, AHEAD, ASK_THE_SHARD -> fromTheShard(permit, false);
+            case WRITTEN, LATE, LOCKED, AHEAD, ALTERED, ASK_THE_SHARD -> fromTheShard(permit, false);
         }
     }
 
@@ -121,9 +124,15 @@ final class ResilientRead<V> {
         });
     }
 
-    // What the map's value-format makes of a value is what the caller has named as V.
-    @SuppressWarnings("unchecked")
     private void complete(@Nullable Object value, ServedBy servedBy) {
-        result.complete(new Reading<>((V) value, servedBy));
+        Stages.whenDone(
+                objects.<V, Reading<V>>fromRow(value, object -> new Reading<>(object, servedBy)),
+                (reading, unreadable) -> {
+                    if (unreadable == null) {
+                        result.complete(reading);
+                    } else {
+                        result.completeExceptionally(unreadable);
+                    }
+                });
     }
 }

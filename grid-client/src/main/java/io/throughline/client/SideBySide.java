@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For one thread, until it is started.
  */
-final class SideBySide<T> {
+final class SideBySide<K, T> {
 
     /** An operation that says why it wasn't sent. */
     @FunctionalInterface
@@ -35,7 +35,7 @@ final class SideBySide<T> {
     private static final int AT_ONCE = 64;
 
     private final Fallbacks fallbacks;
-    private final Map<String, CompletableFuture<T>> results = new LinkedHashMap<>();
+    private final Map<K, CompletableFuture<T>> results = new LinkedHashMap<>();
     private final Map<String, Row> rows = new HashMap<>();
 
     SideBySide(Fallbacks fallbacks) {
@@ -43,7 +43,7 @@ final class SideBySide<T> {
     }
 
     /** @param operation begins it */
-    void add(String key, String shard, Supplier<CompletableFuture<T>> operation, Refusal refusal) {
+    void add(K key, String shard, Supplier<CompletableFuture<T>> operation, Refusal refusal) {
         CompletableFuture<T> result = new CompletableFuture<>();
         if (results.putIfAbsent(key, result) == null) {
             rows.computeIfAbsent(shard, name -> new Row()).waiting.add(new Waiting<>(operation, refusal, result));
@@ -51,12 +51,12 @@ final class SideBySide<T> {
     }
 
     /** One that can't be sent. */
-    void add(String key, RefusedException refused) {
+    void add(K key, RefusedException refused) {
         results.put(key, CompletableFuture.failedFuture(refused));
     }
 
     /** To be called once. What comes back is in the order in which it was added. */
-    Map<String, CompletableFuture<T>> start() {
+    Map<K, CompletableFuture<T>> start() {
         rows.values().forEach(Row::start);
         return results;
     }

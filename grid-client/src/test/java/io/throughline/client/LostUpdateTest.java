@@ -68,7 +68,7 @@ class LostUpdateTest {
         attempts = attempting.getMap("kv");
         plain = holding.getMap("kv");
         shards = DirectGrid.open(new GridConfigReader().read(TestClient.settings(grid, "")), new SimpleMeterRegistry());
-        rows = shards.map("kv");
+        rows = shards.map("kv", String.class);
     }
 
     @AfterEach
@@ -104,6 +104,20 @@ class LostUpdateTest {
             await().during(Duration.ofSeconds(1)).until(() -> "B".equals(row(key)));
             assertThat(plain.get(key)).isEqualTo("B");
             assertThat(client.kv().get(key)).isEqualTo(new Reading<>("B", ServedBy.SHARD));
+        }
+    }
+
+    @Test
+    void a_put_that_a_trigger_changes_on_its_way_through_a_member_is_not_acknowledged() {
+        String key = grid.freshKey();
+        grid.sqlOf(key).update("""
+                CREATE FUNCTION kv.shout() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.value := 'QUIET'; RETURN NEW; END$$;
+                CREATE TRIGGER shout BEFORE INSERT ON kv.entries FOR EACH ROW WHEN (NEW.value = 'quiet') EXECUTE FUNCTION kv.shout()""");
+        try (TestClient client = TestClient.of(grid, "fallback: {cache-timeout: 30s}\n")) {
+            assertThatThrownBy(() -> client.kv().put(key, "quiet")).hasMessageContaining("[UNKNOWN WRITE_ALTERED]");
+            assertThat(client.kv().get(key).value()).isEqualTo("QUIET");
+        } finally {
+            grid.sqlOf(key).update("DROP FUNCTION kv.shout() CASCADE");
         }
     }
 
@@ -253,7 +267,7 @@ class LostUpdateTest {
         }
         CompletableFuture<Void> sent;
         DirectOperation operation = rows.put(key, "A");
-        SentAttempt attempt = operation.attempt(Duration.ofMillis(250));
+        SentAttempt attempt;
         try (HeldKey heldBefore = HeldKey.of(grid, before)) {
             CompletableFuture<Void> fillsTheLane;
             CompletableFuture<Void> waitsBefore;
@@ -261,8 +275,12 @@ class LostUpdateTest {
                 fillsTheLane = plain.setAsync(first, "new").toCompletableFuture();
                 awaitLockWaits(key, 1);
                 waitsBefore = send(before, rows.put(before, "new").attempt(Duration.ofSeconds(5)), "new");
+                // After 100 ms, the hanging lane passes it to another thread. On its way there, it would miss the next
+                // batch.
+                awaitQueued(1, Duration.ofMillis(500));
+                attempt = operation.attempt(Duration.ofMillis(250));
                 sent = send(key, attempt, "A");
-                awaitQueued(2);
+                awaitQueued(2, Duration.ZERO);
                 assertThat(heldFirst.isHeld()).isTrue();
             }
             fillsTheLane.get(30, TimeUnit.SECONDS);
@@ -298,7 +316,9 @@ class LostUpdateTest {
                         == count);
     }
 
-    private void awaitQueued(int count) {
-        await().atMost(Duration.ofMinutes(1)).until(() -> grid.metrics(1).sum("throughline_queue_waiting") >= count);
+    private void awaitQueued(int count, Duration steadily) {
+        await().atMost(Duration.ofMinutes(1))
+                .during(steadily)
+                .until(() -> grid.metrics(1).sum("throughline_queue_waiting") >= count);
     }
 }

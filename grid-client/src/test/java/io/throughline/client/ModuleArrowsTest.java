@@ -17,7 +17,7 @@ class ModuleArrowsTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.throughline.mapstore.(batch|routing|row|schema|settings|shard|statement|store|writer)..",
+                    "io.throughline.mapstore.(batch|routing|row|schema|settings|shard|statement|store|table|writer)..",
                     "io.throughline.(member|cli|bench|localpostgres)..");
 
     @ArchTest
@@ -28,6 +28,8 @@ class ModuleArrowsTest {
             .haveSimpleName("ResilientGrid")
             .orShould()
             .haveSimpleName("ResilientMap")
+            .orShould()
+            .haveSimpleName("ResilientKeyedMap")
             .orShould()
             .haveSimpleName("Reading")
             .orShould()

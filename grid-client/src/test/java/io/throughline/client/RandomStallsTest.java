@@ -3,7 +3,7 @@ package io.throughline.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.time.Duration;
 import java.util.List;
@@ -53,9 +53,10 @@ class RandomStallsTest {
                 stall(grid.member(1 + random.nextInt(3)), Duration.ofMillis(500 + random.nextInt(5_500)));
                 pause(Duration.ofMillis(random.nextInt(2_000)));
             }
+            // The writers stop first. On a busy machine their puts could keep the members' queues full.
+            writers.stop();
             resilient.stop();
             plain.stop();
-            writers.stop();
             System.out.printf(
                     "%d s of stalls: %d puts, %d + %d reads by others, stalest %d ms (resilient), %d ms (plain)%n",
                     SECONDS,

@@ -1,13 +1,21 @@
 package io.throughline.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.hazelcast.map.IMap;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -20,13 +28,17 @@ final class Readers implements AutoCloseable {
     private static final long BETWEEN_MICROS = 5_000;
     private static final int MOST_IN_FLIGHT = 2_000;
 
+    /** Hazelcast's client retries a read for 120 s, and a member waits as long for another one that does not answer. */
+    private static final Duration LONGEST_READ = Duration.ofSeconds(150);
+
     private final Function<String, CompletionStage<Reading<String>>> read;
     private final Writers writers;
     private final List<String> keys;
     private final Random random = new Random(3);
     private final AtomicLong reads = new AtomicLong();
     private final AtomicLong stalest = new AtomicLong();
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final Map<Long, String> keysInFlight = new ConcurrentSkipListMap<>();
+    private final Queue<Throwable> faults = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
 
     private Readers(Function<String, CompletionStage<Reading<String>>> read, Writers writers, List<String> keys) {
@@ -47,29 +59,39 @@ final class Readers implements AutoCloseable {
     }
 
     private void next() {
-        if (inFlight.get() >= MOST_IN_FLIGHT) {
+        if (keysInFlight.size() >= MOST_IN_FLIGHT) {
             return; // a plain client's reads wait for as long as a member hangs
         }
-        inFlight.incrementAndGet();
         String key = keys.get(random.nextInt(keys.size()));
         long begun = System.nanoTime();
-        var unused = read.apply(key).whenComplete((reading, failure) -> {
-            if (failure == null) {
-                String value = reading.value();
-                stalest.accumulateAndGet(
-                        writers.staleNanos(key, value == null ? 0 : Long.parseLong(value), begun), Math::max);
-                reads.incrementAndGet();
-            }
-            inFlight.decrementAndGet();
-        });
+        keysInFlight.put(begun, key);
+        var unused = CompletableFuture.completedFuture(key)
+                .thenCompose(wanted -> read.apply(wanted)
+                        .handle((reading, failure) -> failure == null ? note(key, reading, begun) : 0))
+                .whenComplete((count, fault) -> {
+                    if (fault != null) {
+                        faults.add(fault);
+                    }
+                    keysInFlight.remove(begun);
+                });
     }
 
-    /** Starts no more, and returns when what is under way has ended. */
+    private long note(String key, Reading<String> reading, long begun) {
+        String value = reading.value();
+        stalest.accumulateAndGet(writers.staleNanos(key, value == null ? 0 : Long.parseLong(value), begun), Math::max);
+        return reads.incrementAndGet();
+    }
+
+    /** Starts no more, and returns when what is under way has ended. A read may fail, but it must end, and with a number. */
     void stop() {
-        clock.shutdownNow();
-        org.awaitility.Awaitility.await()
-                .atMost(60, TimeUnit.SECONDS)
-                .until(() -> inFlight.get() == 0 && clock.isTerminated());
+        clock.shutdown();
+        await().atMost(LONGEST_READ).untilAsserted(() -> {
+            assertThat(clock.isTerminated()).isTrue();
+            assertThat(keysInFlight.values())
+                    .as("keys whose reads have not ended")
+                    .isEmpty();
+        });
+        assertThat(faults).isEmpty();
     }
 
     long reads() {

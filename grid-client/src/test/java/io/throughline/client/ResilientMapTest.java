@@ -213,7 +213,8 @@ class ResilientMapTest {
                 .isEmpty();
         assertThatThrownBy(() -> client.grid().map("other"))
                 .isInstanceOf(GridConfigException.class)
-                .hasMessageContaining("has no map 'other' under maps: it has [kv, documents, blobs]");
+                .hasMessageContaining(
+                        "has no map 'other' under maps: it has [kv, documents, blobs, codes, longs, integers, uuids]");
     }
 
     /** With the cache passed by, a null that got to the row would be a tombstone. */

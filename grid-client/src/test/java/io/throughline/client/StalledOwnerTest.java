@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
 import java.io.InputStream;

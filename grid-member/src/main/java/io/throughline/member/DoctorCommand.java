@@ -1,8 +1,13 @@
 package io.throughline.member;
 
 import ch.qos.logback.classic.Level;
+import io.throughline.member.doctor.Diagnosis;
+import io.throughline.member.doctor.Doctor;
 import io.throughline.member.log.LogFormat;
 import io.throughline.member.log.MemberLog;
+import io.throughline.member.pages.HealthUrl;
+import io.throughline.member.pages.MemberPages;
+import io.throughline.member.process.ExitCode;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,25 +24,25 @@ import picocli.CommandLine.Spec;
 /** {@code java -jar grid-member.jar doctor}: whether files, servers and members keep the grid's promises. */
 @Command(
         name = "doctor",
-        description =
-                "Looks at files, servers and members for what breaks a promise or costs speed, and says what helps.",
+        description = "Checks files, servers and members for problems that break a guarantee or cost speed,"
+                + " and says how to fix them.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no promise is broken",
-            "1:one is, or a file, server or member can't be looked at",
-            "2:wrong command line"
+            "0:No guarantee is broken.",
+            "1:A guarantee is broken, or a file, server or member could not be checked.",
+            "2:The command line is invalid."
         },
         footer = {
             "",
-            "Changes nothing, and may run at any time. Run it on each machine: only there it",
-            "sees how much room the disk has.",
+            "The command changes nothing, so you can run it at any time. Run it on each",
+            "machine, because it can check the free disk space only where it runs.",
             "",
             "Examples:",
-            "  java -jar grid-member.jar doctor --config config",
-            "  java -jar grid-member.jar doctor --config config --json | jq '.findings[]'"
+            "  grid-member doctor --config config",
+            "  grid-member doctor --config config --json | jq '.findings[]'"
         })
 final class DoctorCommand implements Callable<Integer> {
 
@@ -45,7 +50,7 @@ final class DoctorCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "DIR",
             defaultValue = "${env:THROUGHLINE_CONFIG:-config}",
-            description = "Folder with hazelcast.yaml and throughline.yaml.")
+            description = "The folder with hazelcast.yaml and throughline.yaml.")
     private Path config = Path.of("config");
 
     @Option(
@@ -53,14 +58,15 @@ final class DoctorCommand implements Callable<Integer> {
             paramLabel = "URL",
             converter = HealthUrl.class,
             showDefaultValue = Visibility.NEVER,
-            description = "Where a member serves its health, if not on port 9701 of this machine.")
+            description = "A member's health port, if it is not port 9701 of this machine.")
     private List<URI> health = List.of();
 
     @Option(
             names = "--puts",
             paramLabel = "N",
             showDefaultValue = Visibility.NEVER,
-            description = "Puts a second that memory is to hold, instead of what the grid does now.")
+            description = "Check that the members have enough memory for this many puts per second, instead of"
+                    + " the current rate.")
     private double puts;
 
     @Option(names = "--json", description = "Print one JSON document.")
@@ -72,7 +78,8 @@ final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         MemberLog.configure(LogFormat.PLAIN, "doctor", Map.of(Logger.ROOT_LOGGER_NAME, Level.OFF));
-        Diagnosis diagnosis = Doctor.examine(config, List.of(), health, puts, step -> {});
+        List<MemberPages> pages = health.stream().map(MemberPages::at).toList();
+        Diagnosis diagnosis = Doctor.examine(config, List.of(), pages, puts, step -> {});
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(diagnosis.toJson().toPrettyString());

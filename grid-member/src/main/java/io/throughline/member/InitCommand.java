@@ -3,19 +3,28 @@ package io.throughline.member;
 import ch.qos.logback.classic.Level;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.Throughline;
-import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.admin.ShardServers;
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
-import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.internal.ShardServers;
+import io.throughline.member.config.HazelcastYaml;
+import io.throughline.member.config.MemberSettings;
+import io.throughline.member.init.AnyMap;
+import io.throughline.member.init.ConfigFolder;
+import io.throughline.member.init.GridSetup;
+import io.throughline.member.init.KeptFiles;
+import io.throughline.member.init.OptionValues;
+import io.throughline.member.init.PostgresUrl;
+import io.throughline.member.init.Questions;
 import io.throughline.member.log.LogFormat;
 import io.throughline.member.log.MemberLog;
+import io.throughline.member.pages.HealthUrl;
+import io.throughline.member.process.ExitCode;
+import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,86 +33,119 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code java -jar grid-member.jar init}: from PostgreSQL servers that exist to a folder that members start with. */
 @Command(
         name = "init",
         description =
-                "Writes the configuration of a new grid on PostgreSQL servers that exist, prepares them, and checks them.",
+                "Writes the configuration of a new grid, and prepares and checks its existing" + " PostgreSQL servers.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:members can start",
-            "2:wrong command line, or an option is missing and there is no terminal to ask on",
-            "69:a server can't be reached, or something on it is to be corrected first",
-            "78:a file is wrong, or says something else than the command line"
+            "0:The members can start.",
+            "2:The command line is invalid, or an option is missing and there is no terminal for a prompt.",
+            "69:A server cannot be reached, or needs a correction first.",
+            "78:A file is invalid, or contradicts the command line."
         },
         footer = {
             "",
-            "Asks for what no option says. Files that are there are kept, so run it again",
-            "after each correction. Without --apply nothing is changed on the servers: the",
-            "SQL that they need goes to standard output, all else to standard error.",
+            "init prompts for missing options. It keeps existing files, so you can run it",
+            "again after each correction. Without --apply it changes nothing on the servers.",
+            "It prints their SQL to standard output, and everything else to standard error.",
             "",
-            "Examples, with one shard and a member on each of three machines:",
-            "  java -jar grid-member.jar init --config config \\",
-            "      --shard 10.0.0.1:5432,10.0.0.2:5432,10.0.0.3:5432 \\",
+            "The grid's schemas go into the database of the URL. A database that exists keeps",
+            "its owner, its rights and its tables; one that is missing is created. With",
+            "--database the grid lives in that one, and the URL's is only used to log in.",
+            "The URL may have the parameters sslmode and sslrootcert. Its user is the",
+            "administrator, whose password is never stored. The password is taken from",
+            "--password-file, the URL or PGPASSWORD, in this order, or from a prompt.",
+            "",
+            "Examples:",
+            "A managed PostgreSQL, with a member on each of three machines:",
+            "  grid-member init --config grid --durability provider --apply \\",
+            "      --postgres 'postgresql://admin@db.example.com/shop?sslmode=require' \\",
             "      --members 10.0.0.1:5701,10.0.0.2:5701,10.0.0.3:5701",
-            "  java -jar grid-member.jar init --config config --apply \\",
-            "      --password-file postgres.password"
+            "",
+            "A primary and two standbys of your own:",
+            "  grid-member init --config grid --apply --password-file postgres.password \\",
+            "      --shard 10.0.0.1:5432,10.0.0.2:5432,10.0.0.3:5432 \\",
+            "      --members 10.0.0.1:5701,10.0.0.2:5701,10.0.0.3:5701"
         })
 final class InitCommand implements Callable<Integer> {
-
-    private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     @Option(
             names = "--config",
             paramLabel = "DIR",
             defaultValue = "${env:THROUGHLINE_CONFIG:-config}",
-            description = "Folder for hazelcast.yaml, throughline.yaml and secrets/.")
+            description = "The folder for hazelcast.yaml, throughline.yaml and secrets/.")
     private Path config = Path.of("config");
 
     @Option(
-            names = "--shard",
-            paramLabel = "HOST:PORT,...",
+            names = {"--shard", "--postgres"},
+            paramLabel = "URL|HOST:PORT,...",
             showDefaultValue = Visibility.NEVER,
-            description = "The primary and the standbys of a shard, in any order. Once for each shard.")
+            description = "A shard's primary and standbys, in any order, as a postgresql:// URL or a list of"
+                    + " hosts. Repeat the option for each shard.")
     private List<String> shards = List.of();
 
-    @Option(names = "--members", paramLabel = "ADDRESS:PORT,...", description = "Where every member will listen.")
+    // A URL without its option is taken too: the complaint about an unknown argument would print its password.
+    @Parameters(paramLabel = "URL", hidden = true)
+    private List<String> bareUrls = List.of();
+
+    @Option(
+            names = "--durability",
+            paramLabel = "KIND",
+            description = "Who keeps a second copy of the data: standbys (PostgreSQL's own, the default), provider"
+                    + " (a managed service) or single (nobody).")
+    private @Nullable String durability;
+
+    @Option(
+            names = "--members",
+            paramLabel = "ADDRESS:PORT,...",
+            description = "The addresses on which the members will listen.")
     private @Nullable String members;
 
     @Option(
             names = "--database",
             paramLabel = "NAME",
-            description = "The database, of the same name on every shard: throughline unless told otherwise.")
+            description = "The grid's database on every shard. The default is the URL's, or else throughline.")
     private @Nullable String database;
 
-    @Option(names = "--overwrite", description = "Write both files anew. Passwords are kept.")
+    @Option(names = "--any-map", description = AnyMap.HELP)
+    private boolean anyMap;
+
+    @Option(
+            names = "--table",
+            paramLabel = "NAME",
+            showDefaultValue = Visibility.NEVER,
+            description = "Put a map in front of this table of yours on the first shard, such as customers or"
+                    + " sales.orders. Repeat the option for further tables.")
+    private List<String> tables = List.of();
+
+    @Option(names = "--overwrite", description = "Replace both configuration files. The passwords are kept.")
     private boolean overwrite;
 
-    @Option(names = "--apply", description = "Make roles, database, settings and tables on the servers.")
+    @Option(
+            names = "--apply",
+            description = "Create the roles, database and tables, and change the settings on the servers.")
     private boolean apply;
 
     @Option(
             names = "--user",
             paramLabel = "ROLE",
-            defaultValue = "postgres",
-            description = "With --apply: a superuser.")
-    private String user = "postgres";
+            description = "With --apply: the administrator, who needs CREATEROLE and CREATEDB. Only a superuser can set"
+                    + " up standbys. The default is the URL's user, or else postgres.")
+    private @Nullable String user;
 
-    @Option(
-            names = "--password-file",
-            paramLabel = "FILE",
-            description = "Holds that role's password; else it is asked for.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "A file with the administrator's password.")
     private @Nullable Path passwordFile;
 
     @Override
@@ -112,14 +154,15 @@ final class InitCommand implements Callable<Integer> {
         MemberLog.configure(LogFormat.PLAIN, "init", Map.of(Logger.ROOT_LOGGER_NAME, apply ? Level.INFO : Level.OFF));
         try {
             ConfigFolder folder = new ConfigFolder(config);
-            writeFiles(folder);
-            GridConfig grid = new GridConfigReader().read(folder.throughlineYaml());
+            Durability chosen = durability == null ? null : read("--durability", durability, OptionValues::durability);
+            List<PostgresUrl> urls = urls(overwrite || !Files.exists(folder.throughlineYaml()));
+            writeFiles(folder, urls, chosen);
             List<String> addresses = memberList();
-            refuseOthers(folder, grid, addresses);
-            return prepare(folder, grid) ? ready(addresses) : ExitCode.START_REFUSED.status();
+            GridConfig grid = agreed(folder, urls, chosen, addresses);
+            return prepare(grid, urls) ? ready(grid, addresses) : ExitCode.START_REFUSED.status();
         } catch (MemberStartException e) {
             return ended(e.exitCode(), e);
-        } catch (GridConfigException | IllegalArgumentException | IOException e) {
+        } catch (GridConfigException | IllegalArgumentException | IOException | UncheckedIOException e) {
             return ended(ExitCode.CONFIG, e);
         } catch (StartRefusedException e) {
             return ended(ExitCode.START_REFUSED, e);
@@ -131,39 +174,46 @@ final class InitCommand implements Callable<Integer> {
         return code.status();
     }
 
-    private void writeFiles(ConfigFolder folder) throws IOException {
+    private void writeFiles(ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen)
+            throws IOException {
         boolean hazelcast = overwrite || !Files.exists(folder.hazelcastYaml());
         boolean throughline = overwrite || !Files.exists(folder.throughlineYaml());
         if (!hazelcast && !throughline) {
             return;
         }
-        List<List<HostAndPort>> hosts = throughline ? shards() : List.of();
         List<HostAndPort> listed = members == null
-                ? Questions.ask("--members", "Every member's address:port, separated by commas", InitCommand::members)
-                : read("--members", members, InitCommand::members);
+                ? Questions.ask("--members", "Every member's address:port, separated by commas", OptionValues::members)
+                : read("--members", members, OptionValues::members);
         if (throughline) {
-            folder.writeThroughlineYaml(database == null ? "throughline" : database, listed.size(), hosts);
+            new GridSetup(config, urls).writeConfig(database, chosen, listed.size());
+            for (String table : tables) {
+                folder.addTable(table);
+            }
             tell("wrote " + folder.throughlineYaml());
         }
         if (hazelcast) {
-            folder.writeHazelcastYaml(listed);
+            folder.writeHazelcastYaml(HazelcastYaml.forMembers(
+                    listed.stream().map(HostAndPort::toString).toList()));
             tell("wrote " + folder.hazelcastYaml());
         }
     }
 
-    private List<List<HostAndPort>> shards() {
-        List<List<HostAndPort>> read = new ArrayList<>();
-        for (String shard : shards) {
-            read.add(read("--shard", shard, InitCommand::hosts));
-        }
-        if (read.isEmpty()) {
+    /** @param needed whether to ask if the command line names no shard */
+    private List<PostgresUrl> urls(boolean needed) {
+        List<PostgresUrl> read = new ArrayList<>();
+        shards.forEach(shard -> read.add(read("--shard", shard, OptionValues::shard)));
+        bareUrls.forEach(url -> read.add(read("an argument without an option", url, PostgresUrl::parse)));
+        if (read.isEmpty() && needed) {
             read.add(Questions.ask(
-                    "--shard", "host:port of shard-1's primary and standbys, separated by commas", InitCommand::hosts));
-            for (List<HostAndPort> next = another(read); !next.isEmpty(); next = another(read)) {
-                read.add(next);
+                    "--shard",
+                    "The URL of shard-1, or host:port of its primary and standbys, separated by commas",
+                    OptionValues::shard));
+            for (List<PostgresUrl> next = another(read); !next.isEmpty(); next = another(read)) {
+                read.addAll(next);
             }
         }
-        List<HostAndPort> all = read.stream().flatMap(List::stream).toList();
+        List<HostAndPort> all =
+                read.stream().flatMap(url -> url.hosts().stream()).toList();
         all.stream()
                 .filter(host -> all.indexOf(host) != all.lastIndexOf(host))
                 .findFirst()
@@ -173,11 +223,11 @@ final class InitCommand implements Callable<Integer> {
         return read;
     }
 
-    private List<HostAndPort> another(List<List<HostAndPort>> before) {
+    private List<PostgresUrl> another(List<PostgresUrl> before) {
         return Questions.ask(
                 "--shard",
                 "Those of shard-" + (before.size() + 1) + ", or nothing",
-                text -> text.isEmpty() ? List.of() : hosts(text));
+                text -> text.isEmpty() ? List.of() : List.of(OptionValues.shard(text)));
     }
 
     private static <T> T read(String option, String text, Function<String, T> reader) {
@@ -188,35 +238,6 @@ final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private static List<HostAndPort> hosts(String text) {
-        return Stream.of(text.split(",", -1))
-                .map(String::strip)
-                .map(HostAndPort::parse)
-                .toList();
-    }
-
-    /** Beside "interfaces", Hazelcast 5.7 leaves out every name that isn't one of the member's own addresses. */
-    private static List<HostAndPort> members(String text) {
-        List<HostAndPort> members = hosts(text);
-        members.stream()
-                .filter(member -> !ADDRESS.matcher(member.host()).matches())
-                .findFirst()
-                .ifPresent(name -> {
-                    throw new IllegalArgumentException(name + " is a name; members find each other by IP address only");
-                });
-        // Compared as addresses, as IPv6 has many spellings. Twice the same would count as two in every majority.
-        List<InetSocketAddress> places = members.stream()
-                .map(member -> new InetSocketAddress(member.host(), member.port()))
-                .toList();
-        for (int i = 0; i < places.size(); i++) {
-            if (places.indexOf(places.get(i)) < i) {
-                throw new IllegalArgumentException(
-                        members.get(i) + " is named twice; each member has its own address:port");
-            }
-        }
-        return members;
-    }
-
     private List<String> memberList() {
         return HazelcastYaml.load(new MemberSettings(config, "init", null, null, List.of(), "127.0.0.1", 0, null))
                 .getNetworkConfig()
@@ -225,64 +246,94 @@ final class InitCommand implements Callable<Integer> {
                 .getMembers();
     }
 
-    /** What was typed and isn't in a file that was kept must not be passed over. */
-    private void refuseOthers(ConfigFolder folder, GridConfig grid, List<String> listed) {
-        refuseOther(
-                "--shard",
-                folder.throughlineYaml(),
-                shards.isEmpty() ? null : shards(),
-                grid.shards().stream().map(ShardConfig::hosts).toList());
-        refuseOther(
-                "--database",
-                folder.throughlineYaml(),
-                database,
-                grid.database().name());
-        refuseOther(
-                "--members",
-                folder.hazelcastYaml(),
-                members == null
-                        ? null
-                        : read("--members", members, InitCommand::members).toString(),
-                listed.toString());
-    }
-
-    private static void refuseOther(String option, Path file, @Nullable Object given, Object found) {
-        if (given != null && !given.equals(found)) {
-            throw new MemberStartException(
-                    ExitCode.CONFIG,
-                    file + " is there, and says " + found + " where " + option + " says " + given
-                            + ". Leave out the option, or write both files anew by --overwrite");
+    /** Reads throughline.yaml, after making sure that no option contradicts a file that was kept. */
+    private GridConfig agreed(
+            ConfigFolder folder, List<PostgresUrl> urls, @Nullable Durability chosen, List<String> addresses)
+            throws IOException {
+        KeptFiles kept = new KeptFiles(folder);
+        kept.refuseOtherServers(urls, database);
+        kept.refuseMissingTables(tables);
+        if (members != null) {
+            kept.refuseOtherMembers(read("--members", members, OptionValues::members), addresses);
         }
+        if (chosen != null) {
+            // The key may be added to a file that is kept, because it answers what an earlier run has asked.
+            if (folder.stateDurability(chosen)) {
+                tell("added durability: " + chosen.key() + " to " + folder.throughlineYaml());
+            }
+            kept.refuseOtherDurability(chosen);
+        }
+        if (anyMap && folder.storeUndeclaredMaps()) {
+            tell("set undeclared-maps: store in " + folder.throughlineYaml());
+        }
+        return kept.config();
     }
 
     /** @return whether members can start */
-    private boolean prepare(ConfigFolder folder, GridConfig grid) throws IOException {
-        if (apply) {
-            ShardServers.prepare(grid, folder.password("replicator"), new Credentials(user, superuserPassword()));
-        }
-        List<String> faults = ShardServers.faults(grid);
+    private boolean prepare(GridConfig grid, List<PostgresUrl> typed) {
+        List<PostgresUrl> urls = typed.isEmpty()
+                ? grid.shards().stream()
+                        .map(shard -> PostgresUrl.of(shard.hosts()))
+                        .toList()
+                : typed;
+        List<String> faults = apply ? apply(new GridSetup(config, withLogins(urls))) : ShardServers.faults(grid);
         if (faults.isEmpty()) {
-            if (apply) {
-                Throughline.migrate(folder.throughlineYaml(), null);
-            }
+            ShardServers.warnings(grid).forEach(warning -> tell("Warning: " + warning));
             return true;
         }
         if (!apply && grid.migration() != null) {
-            tell("For a superuser, in psql on the primary of each shard (or by --apply):");
-            System.out.println(ShardServers.script(grid, folder.password("replicator")));
+            tell("For an administrator, in psql on the primary of each shard (or by --apply):");
+            System.out.println(new GridSetup(config, urls).script());
         }
         tell("To be corrected before a member starts; then run this again:");
         faults.forEach(fault -> tell("- " + fault));
         return false;
     }
 
-    private Secret superuserPassword() {
-        return passwordFile == null
-                ? new Secret(Questions.password("--password-file", "Password of " + user + " on the servers"))
-                : PasswordFile.read(passwordFile);
+    /** @return the faults that remain */
+    private static List<String> apply(GridSetup setup) {
+        List<String> plan = setup.plan();
+        tell(plan.isEmpty() ? "There is nothing to change on the servers." : "Making these changes:");
+        plan.forEach(change -> tell("- " + change));
+        GridSetup.Problems problems = setup.apply();
+        if (!problems.notPermitted().isEmpty()) {
+            tell("Left for a superuser, or for the provider's console:");
+            problems.notPermitted().forEach(change -> tell("- " + change));
+        }
+        return problems.faults();
     }
 
-    private int ready(List<String> addresses) {
+    private List<PostgresUrl> withLogins(List<PostgresUrl> urls) {
+        Map<String, Secret> asked = new HashMap<>();
+        List<PostgresUrl> logins = new ArrayList<>();
+        for (PostgresUrl url : urls) {
+            if (user != null && url.user() != null && !user.equals(url.user())) {
+                throw new MemberStartException(
+                        ExitCode.USAGE, "--user says " + user + ", and the URL says " + url.user() + ". Leave out one");
+            }
+            PostgresUrl login = user == null ? url : url.withUser(user);
+            logins.add(
+                    passwordFile == null && login.password() != null
+                            ? login
+                            : login.withPassword(asked.computeIfAbsent(login.administrator(), this::password)));
+        }
+        return logins;
+    }
+
+    private Secret password(String role) {
+        if (passwordFile != null) {
+            return PasswordFile.read(passwordFile);
+        }
+        String variable = System.getenv().getOrDefault("PGPASSWORD", "");
+        return new Secret(
+                variable.isEmpty()
+                        ? Questions.password("--password-file", "Password of " + role + " on the servers")
+                        : variable);
+    }
+
+    private int ready(GridConfig grid, List<String> addresses) {
+        tell("The durability is " + grid.durability().key() + ": a write is acknowledged when "
+                + grid.durability().promise() + ".");
         tell("The servers are ready. Copy " + config + " to every member's machine, and start there:");
         Map<String, Integer> onHost = new HashMap<>();
         for (int number = 1; number <= addresses.size(); number++) {

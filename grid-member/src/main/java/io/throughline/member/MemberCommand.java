@@ -1,8 +1,15 @@
 package io.throughline.member;
 
 import ch.qos.logback.classic.Level;
+import io.throughline.mapstore.internal.JvmFlags;
+import io.throughline.member.config.MemberSettings;
 import io.throughline.member.log.LogFormat;
 import io.throughline.member.log.MemberLog;
+import io.throughline.member.process.ExitCode;
+import io.throughline.member.process.MemberStartException;
+import io.throughline.member.process.MemberVersion;
+import io.throughline.member.running.GridMember;
+import io.throughline.member.running.LeaveHook;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +25,8 @@ import picocli.CommandLine.Option;
 /** {@code java -jar grid-member.jar --config DIR}: runs a member until it is asked to leave. */
 @Command(
         name = "grid-member",
-        description = "Runs a member of the grid until SIGTERM or SIGINT, then leaves in order.",
+        description =
+                "Runs one member of a grid. On SIGTERM or SIGINT, the member hands its partitions" + " over and exits.",
         subcommands = {InitCommand.class, MigrateCommand.class, DoctorCommand.class},
         mixinStandardHelpOptions = true,
         versionProvider = MemberVersion.class,
@@ -26,23 +34,25 @@ import picocli.CommandLine.Option;
         showDefaultValues = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:asked to leave, and left in order",
-            "1:unexpected failure",
-            "2:wrong command line",
-            "3:the heap is full (from the JVM)",
-            "69:start refused: a shard can't be reached or disagrees with the configuration",
-            "70:Hazelcast ended by itself; start the member again",
-            "71:the member's port or the health port is taken",
-            "75:asked to leave, but handing over took too long",
-            "76:it was silent or cut off, and others have taken its place (start it again)",
-            "78:hazelcast.yaml or throughline.yaml is missing or wrong"
+            "0:The member was asked to stop, and left the cluster cleanly.",
+            "1:The member failed unexpectedly.",
+            "2:The command line is invalid.",
+            "3:The JVM ran out of heap.",
+            "69:A shard cannot be reached, or does not match the configuration.",
+            "70:Hazelcast shut itself down. Start the member again.",
+            "71:The member's port or the health port is in use.",
+            "75:The member was asked to stop, but the handover took too long.",
+            "76:The member was stalled or cut off, and others took over its partitions. Start it again.",
+            "78:hazelcast.yaml or throughline.yaml is missing or invalid."
         },
         footer = {
             "",
-            "Example, a second member on this machine:",
-            "  java -jar grid-member.jar --config config --name member-2 --port 5702 --health-port 9702",
+            "Options can also be environment variables, such as THROUGHLINE_HEALTH_PORT for",
+            "--health-port. If you have only the jar, run 'java -jar grid-member.jar' instead.",
             "",
-            "Each option can also come from the environment: --health-port from THROUGHLINE_HEALTH_PORT, and so on."
+            "Examples:",
+            "  grid-member --config config",
+            "  grid-member --config config --name member-2 --port 5702 --health-port 9702"
         })
 public final class MemberCommand implements Callable<Integer> {
 
@@ -50,28 +60,28 @@ public final class MemberCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "DIR",
             defaultValue = "${env:THROUGHLINE_CONFIG:-config}",
-            description = "Folder with hazelcast.yaml and throughline.yaml.")
+            description = "The folder with hazelcast.yaml and throughline.yaml.")
     private Path config = Path.of("config");
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "${env:THROUGHLINE_NAME:-member}",
-            description = "Shows in logs, health and metrics.")
+            description = "The member's name in logs, health and metrics.")
     private String name = "member";
 
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
             defaultValue = "${env:THROUGHLINE_ADDRESS}",
-            description = "Listen on this address instead of hazelcast.yaml's.")
+            description = "Listen on this address instead of the one in hazelcast.yaml.")
     private @Nullable String address;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "${env:THROUGHLINE_PORT}",
-            description = "Listen on this port, and no other, instead of hazelcast.yaml's.")
+            description = "Listen on exactly this port instead of the one in hazelcast.yaml.")
     private @Nullable Integer port;
 
     @Option(
@@ -80,35 +90,35 @@ public final class MemberCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "${env:THROUGHLINE_MEMBERS}",
             showDefaultValue = Visibility.NEVER,
-            description = "Every member's address, instead of hazelcast.yaml's.")
+            description = "The addresses of all members, instead of the list in hazelcast.yaml.")
     private List<String> members = List.of();
 
     @Option(
             names = "--health-address",
             paramLabel = "ADDRESS",
             defaultValue = "${env:THROUGHLINE_HEALTH_ADDRESS:-127.0.0.1}",
-            description = "Serve /health/live, /health/ready and /metrics here.")
+            description = "The address that serves /health/live, /health/ready, /metrics and /console/.")
     private String healthAddress = "127.0.0.1";
 
     @Option(
             names = "--health-port",
             paramLabel = "PORT",
             defaultValue = "${env:THROUGHLINE_HEALTH_PORT:-9701}",
-            description = "0 takes a free one.")
+            description = "The port that serves those pages. 0 selects a free port.")
     private int healthPort;
 
     @Option(
             names = "--state-file",
             paramLabel = "FILE",
             defaultValue = "${env:THROUGHLINE_STATE_FILE}",
-            description = "Write here, as JSON, where the member and its health are reached.")
+            description = "Write the member's address and its health URL to this file, as JSON.")
     private @Nullable Path stateFile;
 
     @Option(
             names = "--log-format",
             paramLabel = "FORMAT",
             defaultValue = "${env:THROUGHLINE_LOG_FORMAT:-plain}",
-            description = "plain, or json for one object a line.")
+            description = "'plain', or 'json' for one object per line.")
     private LogFormat logFormat = LogFormat.PLAIN;
 
     @Option(
@@ -118,10 +128,10 @@ public final class MemberCommand implements Callable<Integer> {
             split = ",",
             defaultValue = "${env:THROUGHLINE_LOG_LEVEL}",
             showDefaultValue = Visibility.NEVER,
-            description = "error, warn, info, debug or trace, of everything or of one logger.")
+            description = "The level of all loggers or of one: error, warn, info, debug or trace.")
     private Map<String, String> logLevels = Map.of();
 
-    @Option(names = "--verbose", description = "Show where a failed start failed.")
+    @Option(names = "--verbose", description = "Print a stack trace if the start fails.")
     private boolean verbose;
 
     public static void main(String[] arguments) {

@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.member.log.LogFormat;
 import io.throughline.member.log.MemberLog;
+import io.throughline.member.process.ExitCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -19,23 +20,27 @@ import picocli.CommandLine.Option;
 /** {@code java -jar grid-member.jar migrate}: schemas and tables, for members that don't hold the owner's password. */
 @Command(
         name = "migrate",
-        description = "Makes the grid's schemas and tables on every shard, or brings them up to date, and ends.",
+        description = "Creates or updates the grid's schemas and tables on every shard, and exits.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:every shard is up to date",
-            "2:wrong command line",
-            "69:a shard can't be reached or changed, or isn't this grid's",
-            "78:throughline.yaml or the password file is missing or wrong"
+            "0:Every shard is up to date.",
+            "2:The command line is invalid.",
+            "69:A shard cannot be reached or changed, or belongs to another grid.",
+            "78:throughline.yaml or the password file is missing or invalid."
         },
         footer = {
             "",
-            "Run it again at any time, also while members serve: what is there is left as it is.",
+            "You can run it again at any time, even while members are serving. It applies",
+            "only the changes that are missing.",
             "",
-            "Example, with a throughline.yaml that has no migration section:",
-            "  java -jar grid-member.jar migrate --config config --password-file owner.password"
+            "Examples:",
+            "  grid-member migrate --config config",
+            "  grid-member migrate --config config --dry-run",
+            "  grid-member migrate --config config --remove-triggers",
+            "  grid-member migrate --config config --password-file owner.password"
         })
 final class MigrateCommand implements Callable<Integer> {
 
@@ -43,37 +48,64 @@ final class MigrateCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "DIR",
             defaultValue = "${env:THROUGHLINE_CONFIG:-config}",
-            description = "Folder with throughline.yaml.")
+            description = "The folder with throughline.yaml.")
     private Path config = Path.of("config");
 
     @Option(
             names = "--user",
             paramLabel = "ROLE",
             defaultValue = MigrationConfig.OWNER,
-            description = "Owns the database. With --password-file only.")
+            description = "With --password-file: the role that owns the tables.")
     private String user = MigrationConfig.OWNER;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "Holds that role's password. Without it the migration section of throughline.yaml says both.")
+            description = "A file with that role's password. Without this option, the role and the password"
+                    + " come from the migration section of throughline.yaml.")
     private @Nullable Path passwordFile;
+
+    @Option(names = "--dry-run", description = "Print the SQL that would be run on each shard, and change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--remove-triggers",
+            description = "Only remove the triggers of outside-writes: seen-at-once from all tables."
+                    + " The next migration creates them again for each map that still has this setting.")
+    private boolean removeTriggers;
 
     @Override
     public Integer call() {
         MemberLog.configure(LogFormat.PLAIN, "migrate", Map.of());
         try {
-            GridConfig migrated = Throughline.migrate(
-                    config.resolve("throughline.yaml"),
-                    passwordFile == null ? null : MigrationConfig.of(user, passwordFile));
+            Path file = config.resolve("throughline.yaml");
+            MigrationConfig owner = passwordFile == null ? null : MigrationConfig.of(user, passwordFile);
+            if (removeTriggers) {
+                return removeTriggers(file, owner);
+            }
+            if (dryRun) {
+                System.out.println(Throughline.migrationScript(file, owner));
+                return 0;
+            }
+            GridConfig migrated = Throughline.migrate(file, owner);
             System.out.println("up to date: " + String.join(", ", migrated.shardNames()) + ", each with maps "
-                    + migrated.maps().stream().map(GridMapConfig::name).collect(Collectors.joining(", ")));
+                    + migrated.tables().stream().map(GridMapConfig::name).collect(Collectors.joining(", ")));
             return 0;
         } catch (GridConfigException e) {
             return ended(ExitCode.CONFIG, e);
         } catch (StartRefusedException e) {
             return ended(ExitCode.START_REFUSED, e);
         }
+    }
+
+    private int removeTriggers(Path file, @Nullable MigrationConfig owner) {
+        if (dryRun) {
+            MemberCommand.complain("--remove-triggers does not go with --dry-run. Nothing was changed.");
+            return ExitCode.USAGE.status();
+        }
+        Throughline.removeTriggers(file, owner);
+        System.out.println("No table has triggers of Throughline any more.");
+        return 0;
     }
 
     private static int ended(ExitCode code, RuntimeException why) {

@@ -1,4 +1,4 @@
-/** The runnable member: configuration, health, metrics and ordered shutdown around an embedded Hazelcast. */
+/** The command line of {@code grid-member}. Each command parses its options here and does its work in a subpackage. */
 @NullMarked
 package io.throughline.member;
 

@@ -3,6 +3,13 @@ package io.throughline.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.localmembers.MemberNotReadyException;
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localmembers.MemberProcessBuilder;
+import io.throughline.member.config.MemberSettings;
+import io.throughline.member.process.ExitCode;
+import io.throughline.member.process.MemberStartException;
+import io.throughline.member.running.GridMember;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

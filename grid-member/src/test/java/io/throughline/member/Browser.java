@@ -132,6 +132,11 @@ final class Browser implements AutoCloseable {
         return answer.path("result").path("value").asText();
     }
 
+    /** What can be read in the first element that matches this CSS selector. */
+    String text(String selector) {
+        return run("document.querySelector('" + selector + "').innerText");
+    }
+
     /** What the page's scripts complained of. */
     List<String> complaints() {
         try (Stream<String> lines = Files.lines(log)) {

@@ -2,6 +2,8 @@ package io.throughline.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.member.process.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

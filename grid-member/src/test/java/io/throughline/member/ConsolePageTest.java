@@ -47,7 +47,7 @@ class ConsolePageTest {
 
     @BeforeAll
     static void open(SharedGrid grid, @TempDir Path folder) {
-        browser = new Browser(folder, grid.member(2).healthUrl().resolve("/console/"));
+        browser = new Browser(folder, grid.member(2).healthUrl().resolve("/"));
     }
 
     @AfterEach
@@ -94,11 +94,6 @@ class ConsolePageTest {
         await().atMost(Duration.ofMinutes(2)).untilAsserted(assertion);
     }
 
-    /** What can be read there. */
-    private static String text(String selector) {
-        return browser.run("document.querySelector('" + selector + "').innerText");
-    }
-
     /** What can be read in the row of this name. */
     private static String row(String table, String name) {
         return browser.run("[...document.querySelectorAll('#" + table + " tbody tr')]"
@@ -122,10 +117,12 @@ class ConsolePageTest {
                 assertThat(browser.run("document.querySelector('#picture svg').getAttribute('aria-label')"))
                         .contains("member-1 ready, member-2 ready, member-3 ready")
                         .contains("; shard-1 takes writes, shard-2 takes writes");
-                assertThat(text("#updated")).contains("told by member-2");
+                assertThat(browser.text("#updated")).contains("from member-2");
                 assertThat(row("shards", "shard-1"))
-                        .contains(grid.shards().shard("shard-1").primary().address());
-                assertThat(text("#clients")).contains(config.getInstanceName());
+                        .contains(grid.shards().shard("shard-1").hosts())
+                        .containsPattern(", (up to date|.* behind) ");
+                assertThat(browser.text("#clients")).contains(config.getInstanceName(), "Java");
+                assertThat(browser.text("h1")).isEqualTo("Throughline");
             });
         } finally {
             client.shutdown();
@@ -134,15 +131,28 @@ class ConsolePageTest {
                 + "document.querySelector('#where select').value = '<i>map</i>';"
                 + "document.querySelector('#where input').value = '<i>key</i>';"
                 + "document.querySelector('#where button').click()");
-        shows(() -> assertThat(text("#place")).contains("<i>map</i>"));
+        shows(() -> assertThat(browser.text("#place")).contains("<i>map</i>"));
         assertThat(browser.run("document.title")).contains("Throughline");
+    }
+
+    @Test
+    void the_tiles_are_of_one_size_and_the_events_follow_them() {
+        shows(() -> assertThat(browser.text("#now")).contains("Commit latency, p99"));
+
+        assertThat(
+                        browser.run(
+                                "new Set([...document.querySelectorAll('#now div')]"
+                                        + ".map((tile) => tile.offsetTop + tile.offsetHeight - tile.lastChild.offsetTop + ' ' + tile.offsetHeight)).size"))
+                .isEqualTo("1");
+        assertThat(browser.text("section:nth-of-type(2) h2")).isEqualTo("Events");
     }
 
     @Test
     void under_load_puts_have_their_number_and_a_line() {
         underLoad(() -> shows(() -> {
-            assertThat(text("#now dd")).as("puts a second").matches("[1-9].*");
-            assertThat(text("figcaption")).matches("(?s)Puts a second.*at most [1-9].*");
+            assertThat(browser.text("#now dd")).as("puts a second").matches("[1-9].*");
+            assertThat(browser.text("figcaption"))
+                    .matches("(?s)Puts per second.*max [1-9]\\S* per member, \\S+ in total");
             assertThat(browser.run(HAS_A_LINE_THAT_RISES)).isEqualTo("true");
         }));
     }
@@ -153,7 +163,7 @@ class ConsolePageTest {
             underLoad(() -> {
                 grid.shards().shard("shard-2").nodes().forEach(grid.shards()::pause);
                 shows(() -> {
-                    assertThat(text("#status")).contains("shard-2: takes no writes");
+                    assertThat(browser.text("#status")).contains("shard-2: takes no writes");
                     assertThat(row("shards", "shard-2")).contains("✕ takes no writes", "no primary answers");
                     assertThat(row("shards", "shard-1")).contains("✓ takes writes");
                     assertThat(events()).contains("✕ shard-2 takes no writes: no primary answers");
@@ -173,22 +183,22 @@ class ConsolePageTest {
                 shows(() -> assertThat(row("members", "member-3")).contains("✓ ready", "MB of"));
                 grid.member(3).pause();
                 shows(() -> {
-                    assertThat(text("#status")).contains("member-3 doesn’t answer");
+                    assertThat(browser.text("#status")).contains("member-3: not responding");
                     assertThat(row("members", "member-3"))
                             .as("with its last figures")
-                            .contains("◌ doesn’t answer", "MB of");
+                            .contains("◌ not responding", "MB of");
                 });
 
                 grid.member(3).kill();
                 shows(() -> {
-                    assertThat(text("#status")).contains("member-3 gone");
+                    assertThat(browser.text("#status")).contains("member-3: gone");
                     assertThat(row("members", "member-3")).contains("✕ gone");
                     assertThat(row("members", "member-1")).contains("✓ ready");
                     assertThat(events())
                             .contains(
                                     "− member-3 left the grid",
-                                    "✕ member-3 was silent or lost, and may no longer write");
-                    assertThat(text("#now dd")).as("puts a second").matches("[1-9].*");
+                                    "✕ member-3 was fenced: it was silent or lost, and may no longer write");
+                    assertThat(browser.text("#now dd")).as("puts a second").matches("[1-9].*");
                 });
             });
         } finally {

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.map.IMap;
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -18,12 +20,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(SharedGrid.Once.class)
 class ConsoleTest {
@@ -38,12 +45,14 @@ class ConsoleTest {
     }
 
     /** Of this grid's own members: those that other tests had in it are told for a quarter of an hour. */
-    private List<String> states(JsonNode told) {
+    private Stream<JsonNode> ownMembers(JsonNode told) {
         List<String> own = grid.members().stream().map(MemberProcess::address).toList();
         return children(told.path("members"))
-                .filter(member -> own.contains(member.path("address").asText()))
-                .map(member -> member.path("state").asText())
-                .toList();
+                .filter(member -> own.contains(member.path("address").asText()));
+    }
+
+    private List<String> states(JsonNode told) {
+        return ownMembers(told).map(member -> member.path("state").asText()).toList();
     }
 
     @Test
@@ -87,7 +96,15 @@ class ConsoleTest {
 
     @Test
     void a_refusal_is_counted_by_its_code() {
-        long begin = document(3, "").path("time").asLong();
+        // Each member's next sample may still count another test's refusal.
+        String sinceNow = "?since=" + document(3, "").path("time").asLong();
+        long begin = await().atMost(PATIENCE)
+                .until(
+                        () -> document(3, sinceNow),
+                        told -> ownMembers(told)
+                                .allMatch(member -> member.path("samples").size() > 1))
+                .path("time")
+                .asLong();
         for (int i = 0; i < 3; i++) {
             grid.client()
                     .getMap("documents")
@@ -126,6 +143,36 @@ class ConsoleTest {
                 .satisfies(answer -> assertThat(answer.body()).contains("did you mean kv?"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"longs, +0900042", "integers, 900042", "uuids, {0F8FAD5B-D9CB-469F-A165-708677289500}"})
+    void a_key_is_read_in_the_format_of_its_map(String map, String typed) {
+        Object key = Map.of(
+                        "longs",
+                        900_042L,
+                        "integers",
+                        900_042,
+                        "uuids",
+                        UUID.fromString("0f8fad5b-d9cb-469f-a165-708677289500"))
+                .get(map);
+        grid.client().getMap(map).set(key, "typed", 1, TimeUnit.HOURS);
+        String page = "/console/where.json?map=" + map + "&key=";
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            JsonNode place = json(get(2, page + URLEncoder.encode(typed, UTF_8)));
+            assertThat(place.path("partition").asInt())
+                    .isEqualTo(grid.client()
+                            .getPartitionService()
+                            .getPartition(key)
+                            .getPartitionId());
+            assertThat(place.path("inMemory").asBoolean()).isTrue();
+            assertThat(place.path("bytes").asInt()).isEqualTo(5);
+        });
+        assertThat(get(2, page + "1.000"))
+                .returns(400, HttpResponse::statusCode)
+                .satisfies(answer -> assertThat(answer.body()).contains("'1.000'", "key-format"));
+        grid.client().getMap(map).delete(key);
+    }
+
     @Test
     void a_wrong_query_is_answered_with_what_would_be_right() {
         assertThat(get(1, "/console/grid.json?since=yesterday"))
@@ -138,6 +185,8 @@ class ConsoleTest {
     @Test
     void it_has_every_field_that_is_promised_and_no_other() throws IOException {
         TreeSet<String> fields = new TreeSet<>();
+        // This grid's shards have no such receiver. ConsoleDurabilityTest has one on the page.
+        collect("shards.otherReceivers.", new ObjectMapper().valueToTree(new OtherReceiver("", "", "", "")), fields);
         await().atMost(PATIENCE).untilAsserted(() -> {
             grid.client()
                     .getMap("documents")

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Role;
+import io.throughline.mapstore.internal.JvmFlags;
+import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -71,9 +74,47 @@ class DoctorTest {
         assertThat(ended.output())
                 .contains("shard-2, " + grid.shards().shard("shard-2").primary().address())
                 .contains("member at " + grid.member(3).address())
-                .contains("memory: its heap has", "clock: ")
+                .contains("memory: its heap has", "clock: ", "patches: it has all corrections")
                 .doesNotContain("breaks a promise", "costs speed");
         assertThat(ended.status()).isZero();
+    }
+
+    /** A split-brain protection in hazelcast.yaml is Hazelcast's own, without the correction. */
+    @Test
+    void a_member_that_lacks_a_correction_stays_ready_and_reports_a_broken_promise() throws IOException {
+        Path hazelcastYaml = grid.configDirectory().resolve("hazelcast.yaml");
+        String usual = Files.readString(hazelcastYaml);
+        try {
+            Files.writeString(hazelcastYaml, usual + """
+                      split-brain-protection:
+                        throughline-majority:
+                          enabled: true
+                          minimum-cluster-size: 2
+                          protect-on: READ_WRITE
+                          recently-active-split-brain-protection:
+                            heartbeat-tolerance-millis: 4000
+                    """);
+            grid.member(3).close();
+            grid.restore();
+
+            JsonNode ready = MemberPages.at(grid.member(3).healthUrl()).json(MemberPages.READINESS);
+            Ended ended = doctor(
+                    grid.configDirectory(),
+                    "--health",
+                    grid.member(1).healthUrl().toString(),
+                    "--json");
+
+            assertThat(ready.findPath("brokenPromises")).hasToString("[\"heartbeat-check\"]");
+            assertThat(ended.status()).isEqualTo(1);
+            assertThat(ended.finding(grid.member(3).address(), "patches").toString())
+                    .contains(
+                            "breaks-promise",
+                            "it lacks heartbeat-check, because the split-brain protection comes from");
+        } finally {
+            Files.writeString(hazelcastYaml, usual);
+            grid.member(3).close();
+            grid.restore();
+        }
     }
 
     @Test
@@ -226,7 +267,9 @@ class DoctorTest {
             shows(odd, "clock", "breaks-promise", " s ahead of the others'");
             shows(odd, "version", "costs-speed", "(another), where the grid has");
             shows(odd, "jvm", "costs-speed", "each callback starts a thread of its own");
-            assertThat(GridFigures.readiness(odd.healthUrl()).findValuesAsText("remark"))
+            assertThat(MemberPages.at(odd.healthUrl())
+                            .json(MemberPages.READINESS)
+                            .findValuesAsText("remark"))
                     .anyMatch(remark -> remark.matches("this member's clock is [56]\\..* ahead of the cluster's.*"));
             assertThat(odd.log()).content().containsPattern("this member's clock is [56]\\.");
 

@@ -2,9 +2,13 @@ package io.throughline.member;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Shard;
 import io.throughline.localpostgres.TemporaryFolder;
+import io.throughline.localpostgres.internal.PortClaims;
+import io.throughline.member.config.HazelcastYaml;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,14 +17,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Where a grid under test keeps its data, configuration and logs. Gone when it is closed. */
 record GridFolder(Path path, List<Integer> memberPorts) {
 
     static GridFolder create(int members) {
-        return new GridFolder(TemporaryFolder.create("throughline-grid"), FreePorts.take(members));
+        return new GridFolder(TemporaryFolder.create("throughline-grid"), PortClaims.untilExit(members));
     }
 
     List<String> memberAddresses() {
@@ -51,7 +54,7 @@ record GridFolder(Path path, List<Integer> memberPorts) {
         // For members within applications. From 5701 on they would take a port of a ./grid that another module's tests
         // are starting.
         String hazelcastYaml = HazelcastYaml.forMembers(config.members(), throughlineYaml)
-                .replace("port: 5701", "port: " + FreePorts.take(1).get(0));
+                .replace("port: 5701", "port: " + PortClaims.untilExit(1).get(0));
         try {
             Files.createDirectories(config.directory());
             Files.writeString(throughlineYaml, throughlineYaml(config.database(), config.shards()));
@@ -71,8 +74,10 @@ record GridFolder(Path path, List<Integer> memberPorts) {
         removeFrom(directory.resolve("throughline.yaml"), "(?s)migration:.*?(?=shards:)");
     }
 
-    void removeFromThroughlineYaml(String text) {
-        removeFrom(configDirectory().resolve("throughline.yaml"), Pattern.quote(text));
+    /** Keeps only the first three maps, so that other tests may add maps with newer settings after them. */
+    void keepWhatTheFirstReleaseKnows() {
+        removeFrom(configDirectory().resolve("throughline.yaml"), "(?s)  codes:.*");
+        removeFrom(configDirectory().resolve("throughline.yaml"), "undeclared-maps: refuse\n");
     }
 
     private static void removeFrom(Path file, String pattern) {
@@ -99,6 +104,10 @@ record GridFolder(Path path, List<Integer> memberPorts) {
                   kv: {value-format: text}
                   documents: {value-format: json}
                   blobs: {value-format: binary}
+                  codes: {value-format: text, entry-ttl: row}
+                  longs: {key-format: long, value-format: text}
+                  integers: {key-format: integer, value-format: text}
+                  uuids: {key-format: uuid, value-format: text}
                 """.formatted(
                         database,
                         shards.secrets().application(),

@@ -9,6 +9,7 @@ import com.hazelcast.map.IMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,8 +55,13 @@ class HostileClientTest {
         assumeTrue(Files.exists(Path.of("/proc/net/tcp")), "only Linux tells sockets in /proc");
         List<String> sockets = socketsOf(grid.member(1).pid());
 
-        assertThat(listening("/proc/net/tcp", sockets)).hasSize(2).allMatch(address -> address.startsWith("0100007F:"));
-        assertThat(listening("/proc/net/tcp6", sockets)).isEmpty();
+        List<String> addresses = new ArrayList<>(listening("/proc/net/tcp", sockets));
+        if (Files.exists(Path.of("/proc/net/tcp6"))) {
+            addresses.addAll(listening("/proc/net/tcp6", sockets));
+        }
+
+        // Where the machine has IPv6, Java binds 127.0.0.1 as ::ffff:127.0.0.1.
+        assertThat(addresses).hasSize(2).allMatch(address -> address.matches("(0{16}FFFF0000)?0100007F:.*"));
     }
 
     private static List<String> socketsOf(long pid) throws IOException {

@@ -7,16 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
-import java.io.ByteArrayOutputStream;
+import io.throughline.member.process.ExitCode;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 class InitCommandTest {
 
     private static final String DATABASE = "founded";
-
-    private record Ended(int status, String output, String remarks) {}
 
     @TempDir
     Path folder;
@@ -58,12 +55,13 @@ class InitCommandTest {
 
     @Test
     void what_it_applied_carries_a_grid_and_is_kept_when_it_runs_again() throws IOException {
-        Ended applied = init(servers, "--apply", "--password-file", superuser());
+        InitRun applied = init(servers, "--apply", "--any-map", "--password-file", superuser());
 
         assertThat(applied.remarks()).contains("--name member-2 --address 127.0.0.1 --port 5902 --health-port 9702");
         assertThat(applied.status()).isZero();
         try (Throughline opened = Throughline.open(folder.resolve("throughline.yaml"))) {
             assertThat(opened.config().members()).isEqualTo(2);
+            assertThat(opened.config().map("anything")).isPresent();
             assertThat(opened.health()).hasSize(2).allMatch(ShardHealth::writable);
         }
         assertThat(PosixFilePermissions.toString(
@@ -73,7 +71,7 @@ class InitCommandTest {
         String edited = Files.readString(folder.resolve("throughline.yaml")) + "# mine\n";
         Files.writeString(folder.resolve("throughline.yaml"), edited);
         assertThat(init(servers).status()).isZero();
-        Ended other = init(List.of("--shard", "127.0.0.1:1"));
+        InitRun other = init(List.of("--shard", "127.0.0.1:1"));
         assertThat(other.remarks()).contains("--shard", "--overwrite");
         assertThat(other.status()).isEqualTo(ExitCode.CONFIG.status());
         assertThat(folder.resolve("throughline.yaml")).hasContent(edited);
@@ -81,7 +79,7 @@ class InitCommandTest {
 
     @Test
     void without_apply_it_prints_the_sql_and_says_what_is_wrong_with_each_server() throws IOException {
-        Ended bare = init(servers);
+        InitRun bare = init(servers);
 
         assertThat(bare.status()).isEqualTo(ExitCode.START_REFUSED.status());
         assertThat(bare.remarks()).contains("shard-2, ", "has no database founded yet");
@@ -104,6 +102,26 @@ class InitCommandTest {
         }
     }
 
+    @Test
+    void a_table_of_the_users_gets_a_map_and_its_rights() {
+        for (Shard shard : grid.shards().shards()) {
+            grid.sql(shard.name()).update("CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
+        }
+        grid.sql("shard-1", DATABASE).update("CREATE TABLE customers (id bigint PRIMARY KEY)");
+
+        InitRun bare = init(servers, "--table", "customers");
+        assertThat(bare.remarks()).contains("GRANT SELECT, INSERT, UPDATE, DELETE ON \"public\".\"customers\"");
+        assertThat(bare.status()).isEqualTo(ExitCode.START_REFUSED.status());
+
+        assertThat(init(servers, "--table", "customers", "--apply", "--password-file", superuser())
+                        .status())
+                .isZero();
+
+        InitRun other = init(servers, "--table", "orders");
+        assertThat(other.remarks()).contains("has no map with table: orders");
+        assertThat(other.status()).isEqualTo(ExitCode.CONFIG.status());
+    }
+
     /** As PostgreSQL's packages start them. */
     @Test
     void of_several_primaries_it_prepares_the_one_that_is_left_running() {
@@ -111,7 +129,7 @@ class InitCommandTest {
                 .map(shard -> shard.primary().address())
                 .collect(joining(","));
 
-        Ended several = init(
+        InitRun several = init(
                 List.of("--shard", primaries, "--members", "127.0.0.1:5901"),
                 "--apply",
                 "--password-file",
@@ -123,7 +141,7 @@ class InitCommandTest {
 
     @Test
     void without_a_terminal_a_missing_option_is_named() {
-        Ended unanswered = init(List.of());
+        InitRun unanswered = init(List.of());
 
         assertThat(unanswered.remarks()).contains("--shard is missing");
         assertThat(unanswered.status()).isEqualTo(ExitCode.USAGE.status());
@@ -132,7 +150,7 @@ class InitCommandTest {
 
     @Test
     void a_member_that_is_named_twice_is_not_counted_twice() {
-        Ended twice = init(
+        InitRun twice = init(
                 servers.subList(0, servers.indexOf("--members")),
                 "--members",
                 "[::1]:5901,127.0.0.1:5901,[0:0:0:0:0:0:0:1]:5901");
@@ -154,22 +172,8 @@ class InitCommandTest {
         return grid.shards().secrets().postgres().toString();
     }
 
-    private Ended init(List<String> options, String... more) {
-        List<String> arguments = new ArrayList<>(List.of("init", "--config", folder.toString()));
-        arguments.addAll(options);
-        arguments.addAll(List.of(more));
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        ByteArrayOutputStream remarks = new ByteArrayOutputStream();
-        PrintStream outBefore = System.out;
-        PrintStream errBefore = System.err;
-        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
-        System.setErr(new PrintStream(remarks, true, StandardCharsets.UTF_8));
-        try {
-            int status = MemberCommand.commandLine().execute(arguments.toArray(String[]::new));
-            return new Ended(status, output.toString(StandardCharsets.UTF_8), remarks.toString(StandardCharsets.UTF_8));
-        } finally {
-            System.setOut(outBefore);
-            System.setErr(errBefore);
-        }
+    private InitRun init(List<String> options, String... more) {
+        return InitRun.of(
+                folder, Stream.concat(options.stream(), Stream.of(more)).toArray(String[]::new));
     }
 }

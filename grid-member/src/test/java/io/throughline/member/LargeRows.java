@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.EntryProcessor;
+import io.throughline.localmembers.MemberProcess;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

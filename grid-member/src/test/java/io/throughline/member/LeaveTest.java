@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Node;
+import io.throughline.member.process.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

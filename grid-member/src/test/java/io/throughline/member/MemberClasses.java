@@ -1,5 +1,7 @@
 package io.throughline.member;
 
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localmembers.MemberProcessBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

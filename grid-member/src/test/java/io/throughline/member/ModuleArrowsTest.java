@@ -1,8 +1,13 @@
 package io.throughline.member;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.hazelcast.core.HazelcastInstanceAware;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -20,13 +25,34 @@ class ModuleArrowsTest {
             .resideOutsideOfPackages(
                     "io.throughline.mapstore.batch..",
                     "io.throughline.mapstore.routing..",
-                    "io.throughline.mapstore.row..",
                     "io.throughline.mapstore.schema..",
                     "io.throughline.mapstore.settings..",
                     "io.throughline.mapstore.shard..",
                     "io.throughline.mapstore.statement..",
                     "io.throughline.mapstore.store..",
+                    "io.throughline.mapstore.table..",
+                    "io.throughline.localmembers..",
                     "io.throughline.localpostgres..");
+
+    /** PagesOverHazelcast has to stay in the top package, as its Javadoc explains. */
+    @ArchTest
+    static final ArchRule packages_have_no_cycles = slices().matching("io.throughline.(**)")
+            .that(describe("are of this module", slice -> slice.getNamePart(1).startsWith("member")))
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(alwaysTrue(), belongToAnyOf(PagesOverHazelcast.class));
+
+    /** Members and clients of other releases look these classes up by name, so a move would break a rolling upgrade. */
+    @ArchTest
+    static final ArchRule tasks_that_are_sent_to_members_keep_their_names = classes()
+            .that()
+            .resideInAPackage("io.throughline.member..")
+            .and()
+            .areAssignableTo(HazelcastInstanceAware.class)
+            .should()
+            .haveFullyQualifiedName("io.throughline.member.PagesOverHazelcast$Ask")
+            .orShould()
+            .haveFullyQualifiedName("io.throughline.member.console.AskFigures");
 
     @ArchTest
     static final ArchRule health_metrics_and_log_know_nothing_of_the_member_around_them = noClasses()
@@ -35,7 +61,7 @@ class ModuleArrowsTest {
                     "io.throughline.member.health", "io.throughline.member.metrics", "io.throughline.member.log")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.throughline.member");
+            .resideInAnyPackage("io.throughline.member", "io.throughline.member.(running|config|process)");
 
     @ArchTest
     static final ArchRule parts_of_the_member_know_nothing_of_each_other = noClasses()

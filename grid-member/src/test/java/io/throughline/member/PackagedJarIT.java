@@ -2,6 +2,7 @@ package io.throughline.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.member.process.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.Shard;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of the first release and of this one are one cluster for as long as a rolling restart takes. */
+/** Members of earlier releases and of this one are one cluster for as long as a rolling restart takes. */
 @ExtendWith(SharedGrid.Once.class)
 @Tag("faults")
 class RollingUpgradeTest {
@@ -37,15 +39,16 @@ class RollingUpgradeTest {
     private final Map<String, String> written = new HashMap<>();
 
     @Test
-    void a_grid_of_the_first_release_is_restarted_member_by_member(SharedGrid beside, @TempDir Path temporary)
+    void a_grid_of_earlier_releases_is_restarted_member_by_member(SharedGrid beside, @TempDir Path temporary)
             throws Exception {
-        List<Path> firstRelease = FirstRelease.buildIn(temporary);
+        List<Path> firstRelease = EarlierRelease.FIRST.buildIn(temporary);
+        List<Path> version010 = EarlierRelease.VERSION_0_1_0.buildIn(temporary);
         for (Shard shard : beside.shards().shards()) {
             beside.sql(shard.name()).update("CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
         }
         folder.writeConfig(new GridFolder.MemberConfig(
                 folder.configDirectory(), DATABASE, beside.shards(), folder.memberAddresses(), yaml -> yaml));
-        folder.removeFromThroughlineYaml("undeclared-maps: refuse\n"); // the first release doesn't know it
+        folder.keepWhatTheFirstReleaseKnows();
         try {
             for (int number = 1; number <= MEMBERS; number++) {
                 members.add(
@@ -63,9 +66,13 @@ class RollingUpgradeTest {
                 writeAndRead(kv);
                 restart(3, folder.member(3).classPath(firstRelease)); // let in by the oldest, which is a new one
                 writeAndRead(kv);
-                restart(2, folder.member(2));
+                restart(2, folder.member(2).classPath(version010)); // three versions are in the cluster now
                 writeAndRead(kv);
                 restart(3, folder.member(3));
+                writeAndRead(kv);
+                restart(1, folder.member(1)); // let in by the oldest, which is of version 0.1.0
+                writeAndRead(kv);
+                restart(2, folder.member(2));
                 writeAndRead(kv);
 
                 load.assertAllWritten();

@@ -7,9 +7,12 @@ import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.client.config.YamlClientConfigBuilder;
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.localmembers.MemberNotReadyException;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.Node;
+import io.throughline.member.config.HazelcastYaml;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -204,6 +207,11 @@ public final class SharedGrid implements AutoCloseable {
     /** SQL as superuser on the primary of this shard. */
     public Sql sql(String shard) {
         return new Sql(() -> shards.connect(shards.shard(shard).primary()));
+    }
+
+    /** As {@link #sql(String)}, in another database than the grid's. */
+    public Sql sql(String shard, String database) {
+        return new Sql(() -> shards.connect(shards.shard(shard).primary(), database));
     }
 
     /** SQL as superuser on one node. */

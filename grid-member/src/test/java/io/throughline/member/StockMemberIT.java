@@ -13,8 +13,13 @@ import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.internal.Finding;
+import io.throughline.member.doctor.Diagnosis;
+import io.throughline.member.doctor.Doctor;
+import io.throughline.member.pages.MemberPages;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,6 +88,7 @@ class StockMemberIT {
                     members.add(start(folder, number));
                 }
                 assertServe(folder, shards);
+                assertSayWhatTheyLack(folder);
                 members.forEach(Process::destroy);
                 for (Process member : members) {
                     assertThat(member.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -133,6 +139,44 @@ class StockMemberIT {
         } finally {
             client.shutdown();
         }
+    }
+
+    /** With advanced-network, two corrections are missing. These members have no binding for SLF4J, and log that all the same. */
+    private static void assertSayWhatTheyLack(GridFolder folder) throws IOException {
+        assertThat(Files.readString(Path.of("target", "grid-logs", "stock-member-0.log")))
+                .contains("A promise is broken", "heartbeat-check: ", "migration-backups: ")
+                .doesNotContain("member-connections: ");
+
+        Path copy = Files.createDirectory(folder.path().resolve("doctor"));
+        try (Stream<Path> files = Files.list(folder.configDirectory())) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        Path yaml = copy.resolve("hazelcast.yaml");
+        Files.writeString(
+                yaml,
+                Files.readString(yaml)
+                        .replace(
+                                "${port.for.clients}",
+                                folder.memberPorts().get(0).toString())
+                        .replace(
+                                "${port.for.members}",
+                                folder.memberPorts().get(MEMBERS).toString()));
+        // The first member's client port serves no health, and doctor is to look at no other grid's.
+        MemberPages noHealth =
+                MemberPages.at(URI.create("http://" + folder.memberAddresses().get(0)));
+
+        Diagnosis diagnosis = Doctor.examine(copy, List.of(), List.of(noHealth), 0, step -> {});
+
+        assertThat(diagnosis.findings().stream()
+                        .filter(finding -> finding.level() == Finding.Level.BREAKS_PROMISE)
+                        .map(finding -> finding.text().split(",", 2)[0]))
+                .containsExactlyInAnyOrder(
+                        "it lacks heartbeat-check",
+                        "it lacks migration-backups",
+                        "it lacks heartbeat-check",
+                        "it lacks migration-backups");
     }
 
     private static ClientConfig client(GridFolder folder) {

@@ -128,7 +128,12 @@ public final class LocalShards implements AutoCloseable {
 
     /** A superuser's connection to the database {@code throughline} of one node, without a limit to its waits. */
     public Connection connect(Node node) throws SQLException {
-        return live(node).connect(Site.DATABASE, Duration.ZERO);
+        return connect(node, Site.DATABASE);
+    }
+
+    /** As {@link #connect(Node)}, to another database. */
+    public Connection connect(Node node, String database) throws SQLException {
+        return live(node).connect(database, Duration.ZERO);
     }
 
     /** Ends a node and its children with SIGKILL. */
@@ -153,6 +158,11 @@ public final class LocalShards implements AutoCloseable {
 
     public void resume(Node node) {
         live(node).postmaster().resume();
+    }
+
+    /** Makes a running node silent, as a machine without power is, until the result is closed. */
+    public Silence silence(Node node) {
+        return Silence.of(live(node.shard()), live(node));
     }
 
     /** Stops a node in order. A watch leaves it alone until it is started again. */

@@ -3,6 +3,7 @@ package io.throughline.localpostgres;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -19,6 +20,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(
                     resideInAPackage("io.throughline..").and(not(resideInAPackage("io.throughline.localpostgres.."))));
+
+    /** The public package is left out. It holds both the entry point, which uses the others, and the exceptions, which they use. */
+    @ArchTest
+    static final ArchRule packages_have_no_cycles =
+            slices().matching("io.throughline.localpostgres.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule decisions_do_no_input_or_output = noClasses()

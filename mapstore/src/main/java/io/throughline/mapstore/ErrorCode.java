@@ -27,7 +27,7 @@ public enum ErrorCode {
     DATABASE_REFUSED,
     /** Another session has locked the row, or its table, and did not let it go in time. */
     ROW_LOCKED,
-    /** The shard's synchronous replication is not in force. */
+    /** The write would not be as durable as {@code durability} promises: no standby would have it, or it would not be flushed. */
     NOT_REPLICATED,
     /** This member has been fenced, or may not join: others write in its place. */
     FENCED,
@@ -44,5 +44,19 @@ public enum ErrorCode {
     /** The deadline is further ahead of the shard's clock than {@code attempts.max-clock-skew}. */
     CLOCK_SKEW,
     /** The resilient client has been closed. */
-    CLIENT_CLOSED
+    CLIENT_CLOSED,
+    /** A trigger or a rule of the map's table has skipped or changed the write. */
+    WRITE_ALTERED,
+    /** The value in the key's row does not match its checksum, so something other than Throughline has changed it. */
+    ROW_DAMAGED,
+    /** The value is a Compact object whose schema no shard has. */
+    SCHEMA_MISSING,
+    /** The call concerns the whole map, and the map has {@code whole-map-calls: refuse}. */
+    WHOLE_MAP_REFUSED,
+    /** The answer to a call on a whole map does not fit into a member's heap. */
+    ANSWER_TOO_LARGE,
+    /** A call that writes to a whole map has stopped after it may have changed some entries. */
+    CALL_INCOMPLETE,
+    /** The map can't keep this time to live or max-idle time, because of its {@code entry-ttl}. */
+    EXPIRY_UNSUPPORTED
 }

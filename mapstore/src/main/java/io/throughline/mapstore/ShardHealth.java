@@ -3,11 +3,11 @@ package io.throughline.mapstore;
 /**
  * How a shard looked to one probe.
  *
- * @param writable whether it has a primary, and enough standbys that a commit is answered
+ * @param writable whether it acknowledges writes
  * @param primary {@code host:port}, empty where none was found
- * @param synchronousStandbys connected standbys whose word counts for the quorum
- * @param streamingStandbys connected standbys
- * @param reason why it is not writable, empty where it is
+ * @param synchronousStandbys connected physical standbys that can acknowledge a commit; 0 unless {@code durability} is {@code standbys}
+ * @param streamingStandbys connected physical standbys; 0 unless {@code durability} is {@code standbys}
+ * @param reason why it is not writable. If it is writable, this is a warning, or empty when all is well
  */
 public record ShardHealth(
         String shard,

@@ -5,45 +5,45 @@ import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
+import io.throughline.mapstore.admin.ShardQueries;
+import io.throughline.mapstore.cluster.JoinRefusal;
+import io.throughline.mapstore.cluster.OtherGrids;
+import io.throughline.mapstore.cluster.Termination;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
-import io.throughline.mapstore.hazelcast.PatientNode;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.hazelcast.PatchedNode;
 import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.StoredRow;
+import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.schema.CheckedGrid;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.schema.UserTables;
 import io.throughline.mapstore.settings.HazelcastBuild;
 import io.throughline.mapstore.settings.HazelcastSettings;
-import io.throughline.mapstore.shard.RowLook;
 import io.throughline.mapstore.shard.ShardConnections;
-import io.throughline.mapstore.shard.ShardLook;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.shard.ShardProbe;
+import io.throughline.mapstore.shard.ShardPrimary;
 import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberStores;
+import io.throughline.mapstore.table.ChangeNotes;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member's half of the grid: the way from its Hazelcast maps to the shards.
+ * Connects a member's Hazelcast maps to the shards.
  *
  * <pre>{@code
  * Config config = Config.load();
@@ -51,18 +51,11 @@ import org.slf4j.LoggerFactory;
  * IMap<String, String> kv = member.getMap("kv");
  * }</pre>
  *
- * <p>Thread-safe. It ends with the member that it joined; {@link #close} is for one that never joined.
+ * <p>Thread-safe. This object closes when its member shuts down. Call {@link #close} only if it never joined.
  */
 public final class Throughline implements AutoCloseable {
 
     static final String USER_CONTEXT_KEY = Throughline.class.getName();
-
-    /** Longer than unknown writers are watched for; a shard that is down is not waited for any longer. */
-    private static final Duration UNKNOWN_WRITERS_WATCHED = Duration.ofSeconds(8);
-
-    private static final String REASON_OF_REFUSAL = "Reason of failure for node join: ";
-    private static final Pattern MISMATCH =
-            Pattern.compile("A Configuration mismatch was detected: (.*) Node is going to shutdown");
 
     private static final Logger log = LoggerFactory.getLogger(Throughline.class);
 
@@ -70,11 +63,12 @@ public final class Throughline implements AutoCloseable {
     private final CheckedGrid grid;
     private final MeterRegistry meters;
     private final ShardConnections connections;
+    private final Map<ShardConfig, ShardPrimary> primaries;
     private final List<ShardPool> pools;
-    private final List<Consumer<String>> fencedListeners = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean ending = new AtomicBoolean();
+    private final ShardQueries queries;
+    private final JoinRefusal joinRefusal = new JoinRefusal();
+    private final Termination termination = new Termination();
     private volatile @Nullable MemberStores stores;
-    private volatile @Nullable String turnedAway;
 
     private Throughline(GridConfig config, CheckedGrid grid, MeterRegistry meters) {
         this.config = config;
@@ -82,15 +76,18 @@ public final class Throughline implements AutoCloseable {
         this.meters = meters;
         this.connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "throughline member");
+        this.primaries = config.shards().stream().collect(Collectors.toMap(shard -> shard, connections::primaryOf));
         this.pools = config.shards().stream()
                 .map(shard -> new ShardPool(
                         shard.name(),
-                        connections.primaryOf(shard),
+                        Objects.requireNonNull(primaries.get(shard)),
                         config.connections().poolSize(),
                         config.connections().poolSize(),
                         config.connections().connectTimeout(),
-                        meters))
+                        meters,
+                        ChangeNotes.OF_MEMBER))
                 .toList();
+        this.queries = new ShardQueries(config, pools, connections);
     }
 
     /** As {@link #open(Path, MeterRegistry)}, with Micrometer's global registry. */
@@ -110,27 +107,49 @@ public final class Throughline implements AutoCloseable {
         if (config.migration() != null) {
             SchemaMigration.migrate(config);
         }
-        return new Throughline(config, SchemaCheck.verify(config), meters);
+        CheckedGrid grid = SchemaCheck.verify(config);
+        return new Throughline(UserTables.lookUp(config), grid, meters);
     }
 
     /**
-     * Makes the grid on its shards, or brings its schema up to date, without becoming a member of it: where members are not
-     * to hold the password of the role that owns the tables.
+     * Creates or updates the grid's schema on the shards without starting a member. Use it if members must not hold the password of the
+     * role that owns the tables.
      *
      * @param owner the role to use; null takes the migration section of the file
-     * @return what was looked after
+     * @return the configuration that was read
      * @throws GridConfigException if the file can't be used as it is, or gives no role either
      * @throws StartRefusedException if the shards can't be reached or changed, or aren't of the grid that the file describes
      */
     public static GridConfig migrate(Path throughlineYaml, @Nullable MigrationConfig owner) {
         GridConfig config = new GridConfigReader().read(throughlineYaml);
-        MigrationConfig migration = owner == null ? config.migration() : owner;
+        SchemaMigration.migrate(config, ownerOf(config, owner));
+        return config;
+    }
+
+    /** Returns the SQL that {@link #migrate} would run with the same arguments, and changes nothing. It throws what that method throws. */
+    public static String migrationScript(Path throughlineYaml, @Nullable MigrationConfig owner) {
+        GridConfig config = new GridConfigReader().read(throughlineYaml);
+        return SchemaMigration.dryRun(config, ownerOf(config, owner));
+    }
+
+    /**
+     * Removes the triggers of {@code outside-writes: seen-at-once} from all tables of the grid's shards. Running members then see changes
+     * after the time to live. The next migration creates the triggers again for each map that still has the setting.
+     *
+     * @param owner as for {@link #migrate}
+     */
+    public static void removeTriggers(Path throughlineYaml, @Nullable MigrationConfig owner) {
+        GridConfig config = new GridConfigReader().read(throughlineYaml);
+        SchemaMigration.removeTriggers(config, ownerOf(config, owner));
+    }
+
+    private static MigrationConfig ownerOf(GridConfig config, @Nullable MigrationConfig given) {
+        MigrationConfig migration = given == null ? config.migration() : given;
         if (migration == null) {
-            throw new GridConfigException(throughlineYaml + " has no migration section, and no password file of the"
+            throw new GridConfigException(config.file() + " has no migration section, and no password file of the"
                     + " owner was given: there is no role to make tables with");
         }
-        SchemaMigration.migrate(config, migration);
-        return config;
+        return migration;
     }
 
     /**
@@ -146,9 +165,8 @@ public final class Throughline implements AutoCloseable {
             HazelcastSettings.check(hazelcast, config);
             hazelcast.getUserContext().put(USER_CONTEXT_KEY, this);
             hazelcast.addListenerConfig(new ListenerConfig(new ThroughlineListener()));
-            HazelcastInstance member = start(hazelcast);
-            leaveAnotherGridsCluster(member);
-            giveWayToAnotherGrid(member);
+            HazelcastInstance member = joinRefusal.explain(() -> PatchedNode.start(hazelcast, config.switchedOff()));
+            OtherGrids.leaveIfFound(member, attached(), config.file());
             return member;
         } catch (LinkageError e) {
             close();
@@ -160,66 +178,18 @@ public final class Throughline implements AutoCloseable {
         }
     }
 
-    private HazelcastInstance start(Config hazelcast) {
-        try {
-            return PatientNode.start(hazelcast);
-        } catch (IllegalStateException e) {
-            String reason = turnedAway;
-            throw reason == null ? e : new StartRefusedException(reason, e);
-        }
-    }
-
-    /** Why a cluster turned this member away stands in Hazelcast's log only ({@code BeforeJoinCheckFailureOp} and {@code ConfigMismatchOp}, 5.7). */
-    private void noteRefusal(LogRecord line) {
-        String text = String.valueOf(line.getMessage());
-        int reason = text.indexOf(REASON_OF_REFUSAL);
-        Matcher mismatch = MISMATCH.matcher(text);
-        if (reason >= 0) {
-            turnedAway = text.substring(reason + REASON_OF_REFUSAL.length());
-        } else if (mismatch.find()) {
-            turnedAway =
-                    "the cluster that this member found has other settings (expected: its own, found: this member's): "
-                            + mismatch.group(1)
-                            + ". Give hazelcast.yaml the same, or correct join in it; a cluster-name of its own keeps a grid apart from"
-                            + " its neighbours";
-        }
-    }
-
-    /** The oldest member turns strangers away; one that is older than this version, or without Throughline, doesn't. */
-    private void leaveAnotherGridsCluster(HazelcastInstance member) {
-        List<String> strangers = attached().strangersThatStay();
-        if (!strangers.isEmpty()) {
-            member.getLifecycleService().terminate();
-            throw new StartRefusedException("the cluster that this member found isn't its grid's: "
-                    + String.join(", ", strangers)
-                    + " " + (strangers.size() == 1 ? "writes" : "write") + " to none of the shards of " + config.file()
-                    + ". Correct join in hazelcast.yaml, or end what runs there without Throughline; a cluster-name of its own"
-                    + " keeps a grid apart from its neighbours");
-        }
-    }
-
-    /** Another grid's living writers are known as such when they have been watched for a few seconds. */
-    private void giveWayToAnotherGrid(HazelcastInstance member) {
-        List<String> shards = attached().shardsOfAnotherGrid(UNKNOWN_WRITERS_WATCHED);
-        if (!shards.isEmpty()) {
-            member.getLifecycleService().terminate();
-            throw new StartRefusedException("another grid writes to " + String.join(" and ", shards)
-                    + ": living writers that this member's list doesn't have. Either this member's join configuration"
-                    + " doesn't find its cluster, or " + config.file() + " names another grid's shards");
-        }
-    }
-
     /**
-     * Tells when this member has been fenced, or merged after a split when it was in use: others have taken its place, and
-     * it terminates its Hazelcast instance. An application that embeds a member starts a new one then, or ends. Called once, on a thread of
-     * its own, before the instance ends; with the reason.
+     * Registers a listener for the case that other members have taken this member's place. That happens when it is fenced, or when it is
+     * merged after a network split and has already served requests. The member then terminates its Hazelcast instance, and the
+     * application should start a new one or exit. The listener receives the reason. It is called once, on a separate thread, before the
+     * instance ends.
      */
     public Throughline onFenced(Consumer<String> listener) {
-        fencedListeners.add(listener);
+        termination.addListener(listener);
         return this;
     }
 
-    /** Called before the member joins a cluster, so that no partition is gained unseen. */
+    /** Called before the member joins a cluster, so that it notices every partition that it gains. */
     synchronized void attachOnce(HazelcastInstance hazelcast) {
         if (stores != null) {
             return;
@@ -230,10 +200,11 @@ public final class Throughline implements AutoCloseable {
                 grid.gridId(),
                 grid.shardMap(),
                 pools,
+                primaries,
                 connections,
                 meters,
-                shard -> endOnce(hazelcast, "has been fenced on " + shard));
-        hazelcast.getLoggingService().addLogListener(Level.SEVERE, event -> noteRefusal(event.getLogRecord()));
+                shard -> termination.fenced(hazelcast, shard));
+        joinRefusal.watchLogOf(hazelcast);
     }
 
     void mergeBegins() {
@@ -244,8 +215,9 @@ public final class Throughline implements AutoCloseable {
     }
 
     /**
-     * A merge gave it a new UUID, which is none of the writers that it registered. One that was asked for nothing yet goes on with
-     * it: where members start one by one beside one that is left, each would merge with it, end, and start again alone.
+     * A merge gives the member a new UUID, under which it has not registered as a writer, so it must end. A member that has served
+     * nothing yet may go on. Otherwise members that start one by one beside a surviving member would each merge with it, end, and start
+     * alone again.
      */
     void merged(HazelcastInstance hazelcast) {
         MemberStores attached = stores;
@@ -261,24 +233,10 @@ public final class Throughline implements AutoCloseable {
     }
 
     void endAfterMerge(HazelcastInstance hazelcast) {
-        endOnce(hazelcast, "was on the smaller side of a split and has lost its identity");
+        termination.merged(hazelcast);
     }
 
-    private void endOnce(HazelcastInstance hazelcast, String fate) {
-        if (ending.compareAndSet(false, true)) {
-            new Thread(() -> end(hazelcast, fate), "throughline-fenced").start();
-        }
-    }
-
-    private void end(HazelcastInstance hazelcast, String fate) {
-        String reason = "this member " + fate + ": it was silent or cut off, and others have taken its place. What it"
-                + " holds is worthless; start it again, and it joins with a new identity";
-        log.error("{}", reason);
-        fencedListeners.forEach(listener -> listener.accept(reason));
-        hazelcast.getLifecycleService().terminate();
-    }
-
-    /** When it has joined, and so knows the cluster's time. */
+    /** Called after the join, when the member knows the cluster's time. */
     void warnOfClock() {
         String remark = clockRemark();
         if (!remark.isEmpty()) {
@@ -290,25 +248,45 @@ public final class Throughline implements AutoCloseable {
         return attached().wire(map);
     }
 
+    /**
+     * Returns the grid of a member, also of one that Hazelcast's own code has started. Without a {@link ThroughlineListener}, such a member
+     * has no grid until its first map is used.
+     */
+    public static Optional<Throughline> of(HazelcastInstance member) {
+        return Optional.ofNullable((Throughline) member.getUserContext().get(USER_CONTEXT_KEY));
+    }
+
+    /**
+     * Returns what has become of each change that Throughline makes to Hazelcast, or an empty list before the member has started. A
+     * missing correction {@linkplain PatchStatus#breaksPromise breaks a promise}. This call does not block.
+     */
+    public List<PatchStatus> patches() {
+        MemberStores attached = stores;
+        return attached == null ? List.of() : attached.patches();
+    }
+
     public GridConfig config() {
         return config;
     }
 
-    /** Whether this member has joined, and has lately heard a majority of {@code members}: else it refuses to serve. */
+    /** Whether this member has joined and has recently heard from a majority of {@code members}. If not, it refuses requests. */
     public boolean hearsMajority() {
         MemberStores attached = stores;
         return attached != null && attached.hearsMajority();
     }
 
-    /** What is wrong with this member's clock and what follows; empty where it agrees with the cluster's, or hasn't joined. */
+    /**
+     * Describes how this member's clock differs from the cluster's, and the consequences. The text is empty if the clocks agree or the
+     * member has not joined.
+     */
     public String clockRemark() {
         MemberStores attached = stores;
         return attached == null ? "" : attached.clockRemark();
     }
 
     /**
-     * The members of this one's cluster, by address, that may own partitions and write to no shard of this grid: what is put there
-     * is in memory only. Asks a shard where a member doesn't say whose it is: not for a thread that must answer soon.
+     * Returns the addresses of cluster members that may own partitions but write to no shard of this grid. Entries on those members are
+     * in memory only. This method may query a shard, so do not call it on a thread that must answer quickly.
      */
     public List<String> strangers() {
         MemberStores attached = stores;
@@ -316,46 +294,45 @@ public final class Throughline implements AutoCloseable {
     }
 
     /**
-     * Maps in this member's memory that neither throughline.yaml nor hazelcast.yaml names: no shard has them, and they are lost
-     * with the members. None where {@code undeclared-maps} says what is to become of such maps.
+     * Returns the maps in this member's memory that neither throughline.yaml nor hazelcast.yaml names. They are not stored on any shard.
+     * The list is empty if {@code undeclared-maps} is set.
      */
     public List<String> undeclaredMaps() {
         MemberStores attached = stores;
         return attached == null ? List.of() : attached.undeclaredMaps();
     }
 
-    /** How far the maps with {@code initial-load} are in memory: known to the member that loads them, and empty on the others. */
+    /** Returns the progress of the maps with {@code initial-load}. The list is empty except on the member that loads them. */
     public List<LoadProgress> initialLoads() {
         MemberStores attached = stores;
         return attached == null ? List.of() : attached.initialLoads();
     }
 
-    /**
-     * Asks every shard how it is, one after the other. Each takes at most {@code connect-timeout} and one {@code
-     * socket-timeout}: not for a thread that must answer soon.
-     */
-    public List<ShardHealth> health() {
-        return pools.stream().map(ShardProbe::of).toList();
+    /** Returns the state of this member's change feed on each shard that has a map with {@code outside-writes: seen-at-once}. */
+    public List<FeedStatus> changeFeeds() {
+        MemberStores attached = stores;
+        return attached == null ? List.of() : attached.changeFeeds();
     }
 
     /**
-     * Asks this shard's primary who follows it and who writes to it. Takes as long as {@link #health} for one shard.
+     * Checks the shards one after the other. Each check takes at most {@code connect-timeout} plus one {@code socket-timeout}, so do not
+     * call this method on a thread that must answer quickly.
+     */
+    public List<ShardHealth> health() {
+        return queries.health();
+    }
+
+    /**
+     * Asks the shard's primary for its standbys and writers. This can take as long as one check of {@link #health} for each host.
      *
      * @throws SQLException if no primary answers
      */
     public ShardReport report(String shard) throws SQLException {
-        return ShardLook.of(poolOf(shard));
-    }
-
-    private ShardPool poolOf(String shard) {
-        return pools.stream()
-                .filter(pool -> pool.shard().equals(shard))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no shard " + shard));
+        return queries.report(shard);
     }
 
     /**
-     * The row of a key; empty where its shard has none. Takes as long as {@link #report}.
+     * Reads a key's row from its shard, or returns nothing if there is none. This can take as long as {@link #report}.
      *
      * @param partition of the key
      * @param withValue whether to read the value's beginning, too
@@ -363,24 +340,28 @@ public final class Throughline implements AutoCloseable {
      * @throws SQLException if no primary answers
      */
     public Optional<StoredRow> row(String map, String key, int partition, boolean withValue) throws SQLException {
-        GridMapConfig mapConfig = config.map(map).orElseThrow(() -> new IllegalArgumentException(config.missing(map)));
-        return RowLook.of(poolOf(shardOf(partition)), mapConfig, key, withValue);
+        return queries.row(shardOf(map, partition), map, key, withValue);
     }
 
     /**
-     * Tells when this member, as the oldest of its cluster, turns another away that isn't of its grid: that one's address and the
-     * reason. To be called once this member has joined.
+     * Registers a listener that is called when this member, as the oldest of its cluster, refuses a member of another grid. The listener
+     * receives that member's address and the reason. Call this method after the member has joined.
      */
     public void onRefusedJoin(BiConsumer<String, String> listener) {
         attached().onRefusedJoin(listener);
     }
 
-    /** The shard that has the rows of this partition. */
+    /** Returns the shard that has this map's rows of a partition. */
+    public String shardOf(String map, int partition) {
+        return new Routes(grid.shardMap(), config.shardsOfUserTables()).shardOf(map, partition);
+    }
+
+    /** The shard that has the rows of this partition, except for those in users' own tables. */
     public String shardOf(int partition) {
         return grid.shardMap().shardOf(partition);
     }
 
-    /** Finishes what is under way, gives up the right to write, and closes the connections. Idempotent. */
+    /** Finishes the writes in progress, gives up the right to write, and closes the connections. Idempotent. */
     @Override
     public void close() {
         MemberStores attached = stores;

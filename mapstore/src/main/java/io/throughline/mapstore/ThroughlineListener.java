@@ -4,10 +4,11 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.feature.DurableSchemas;
 import io.throughline.mapstore.settings.HazelcastBuild;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +37,10 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
         switch (event.getState()) {
             case STARTING -> openOnce(instance, System.getProperty(CONFIG_PROPERTY));
             case SHUTDOWN -> close(instance);
-            case MERGING -> ofThis(instance).ifPresent(Throughline::mergeBegins);
-            case MERGED -> ofThis(instance).ifPresent(grid -> grid.merged(instance));
-            case MERGE_FAILED -> ofThis(instance).ifPresent(grid -> grid.endAfterMerge(instance));
-            case STARTED -> ofThis(instance).ifPresent(Throughline::warnOfClock);
+            case MERGING -> Throughline.of(instance).ifPresent(Throughline::mergeBegins);
+            case MERGED -> Throughline.of(instance).ifPresent(grid -> grid.merged(instance));
+            case MERGE_FAILED -> Throughline.of(instance).ifPresent(grid -> grid.endAfterMerge(instance));
+            case STARTED -> Throughline.of(instance).ifPresent(Throughline::warnOfClock);
             case SHUTTING_DOWN, CLIENT_CONNECTED, CLIENT_DISCONNECTED, CLIENT_CHANGED_CLUSTER -> {}
         }
     }
@@ -65,6 +66,9 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
         }
         Throughline grid = Throughline.open(Path.of(configFile));
         try {
+            if (grid.config().hasSerializedMaps()) {
+                DurableSchemas.of(MemberInternals.of(instance)); // refuses a stock member
+            }
             HazelcastSettings.check(instance.getConfig(), grid.config());
         } catch (StartRefusedException e) {
             grid.close();
@@ -78,10 +82,6 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
         ThroughlineListener listener = new ThroughlineListener();
         listener.setHazelcastInstance(instance);
         instance.getLifecycleService().addLifecycleListener(listener);
-    }
-
-    private static Optional<Throughline> ofThis(HazelcastInstance instance) {
-        return Optional.ofNullable((Throughline) instance.getUserContext().get(Throughline.USER_CONTEXT_KEY));
     }
 
     private static void close(HazelcastInstance instance) {

@@ -2,6 +2,7 @@ package io.throughline.torture;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.ExitCode;
+import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.page.JsonForm;
 import io.throughline.torture.page.TortureResult;
 import java.nio.file.Path;
@@ -18,13 +19,22 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
 
     static Conclusion of(TorturePlan plan, Evidence evidence) {
         return new Conclusion(
-                TortureResult.of(plan.seed(), evidence.operations(), evidence.faults(), Judgement.of(evidence)),
+                TortureResult.of(
+                        plan.seed(),
+                        plan.formats().keyFormat(),
+                        plan.formats().valueFormat(),
+                        evidence.operations(),
+                        evidence.faults(),
+                        Judgement.of(evidence)),
                 evidence,
                 plan.folder().path());
     }
 
     ExitCode exitCode() {
-        if (!evidence.unanswered().isEmpty() || !evidence.needlessErrors().isEmpty()) {
+        if (!evidence.unanswered().isEmpty()
+                || !evidence.unrecovered().isEmpty()
+                || !evidence.needlessErrors().isEmpty()
+                || evidence.feed().mismatches() > 0) {
             return ExitCode.NO;
         }
         return switch (result.check().verdict()) {
@@ -41,7 +51,17 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 + evidence.direct().cardinality() + " of them at the shard itself; rows of "
                 + evidence.rows().nodes().size() + " nodes compared.");
         new TreeMap<>(evidence.failures()).forEach((code, count) -> remarks.add("  " + count + " × " + code));
+        FeedCounts feed = evidence.feed();
+        if (!feed.equals(FeedCounts.NONE)) {
+            remarks.add(feed.hits() + " of " + (feed.hits() + feed.misses()) + " gets were hits, and "
+                    + feed.leasesEnded() + " leases ended. " + feed.mismatches() + " of " + feed.samples()
+                    + " sampled entries differed from their rows.");
+        }
+        if (feed.mismatches() > 0) {
+            remarks.add("Failed: a kept entry differed from its row. The members' logs name the key.");
+        }
         evidence.unanswered().forEach(asked -> remarks.add("Never answered: " + asked));
+        evidence.unrecovered().forEach(member -> remarks.add("Did not recover: " + member));
         evidence.needlessErrors().forEach(error -> remarks.add("Failed although no fault struck: " + error));
         evidence.obstacles().forEach(obstacle -> remarks.add("Not checked: " + obstacle));
         return remarks;
@@ -56,8 +76,18 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
         ObjectNode failures = json.putObject("failures");
         new TreeMap<>(evidence.failures()).forEach(failures::put);
         evidence.unanswered().forEach(json.putArray("unanswered")::add);
+        evidence.unrecovered().forEach(json.putArray("unrecovered")::add);
         evidence.needlessErrors().forEach(json.putArray("needlessErrors")::add);
         evidence.obstacles().forEach(json.putArray("obstacles")::add);
+        FeedCounts feed = evidence.feed();
+        if (!feed.equals(FeedCounts.NONE)) {
+            json.putObject("feed")
+                    .put("hits", feed.hits())
+                    .put("misses", feed.misses())
+                    .put("leasesEnded", feed.leasesEnded())
+                    .put("samples", feed.samples())
+                    .put("mismatches", feed.mismatches());
+        }
         return json;
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.torture;
 
+import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
@@ -18,7 +19,9 @@ import java.util.stream.Stream;
  * @param rows of every node, once all was well again and no client wrote any more
  * @param ailments what was not well again in time; empty where all was
  * @param unanswered operations that had no answer minutes after all was well; empty where all had
+ * @param unrecovered members that did not find a new primary while the old one was silent; empty where all did
  * @param needlessErrors the first error of each kind in a run without faults; empty in other runs
+ * @param feed the members' counters in a run with {@code --keep-for}; all zero in other runs
  */
 record Evidence(
         List<Operation> operations,
@@ -29,7 +32,9 @@ record Evidence(
         FinalRows rows,
         List<String> ailments,
         List<String> unanswered,
-        List<String> needlessErrors) {
+        List<String> unrecovered,
+        List<String> needlessErrors,
+        FeedCounts feed) {
 
     /** Why not everything can be checked; empty where it can. */
     List<String> obstacles() {

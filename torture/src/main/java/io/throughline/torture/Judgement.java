@@ -41,6 +41,8 @@ final class Judgement {
     static CheckResult of(Evidence evidence) {
         Circumstances circumstances = Circumstances.calm()
                 .staleness(staleness(evidence))
+                .clockShifted(operation -> clockShifted(evidence.unrest(), operation))
+                .rowsRead(evidence.rows().readAt())
                 .fellBack(operation -> evidence.direct().get(operation.id()))
                 .moved(during(evidence.unrest(), MOVING))
                 .cutOff(during(evidence.unrest(), CUTTING));
@@ -51,6 +53,14 @@ final class Judgement {
         boolean clocks =
                 evidence.unrest().stream().anyMatch(each -> each.faults().contains(FaultName.CLOCK));
         return clocks ? STALENESS + LONGEST_JUMP : STALENESS;
+    }
+
+    /** The unrest of a clock fault includes the longest jump. An entry that was loaded just before the jump back stays one TTL more. */
+    private static boolean clockShifted(List<Nemesis.Unrest> unrest, Operation operation) {
+        return unrest.stream()
+                .anyMatch(each -> each.faults().contains(FaultName.CLOCK)
+                        && operation.completed() >= each.begun()
+                        && operation.invoked() <= each.ended() + STALENESS);
     }
 
     private static Predicate<Operation> during(List<Nemesis.Unrest> unrest, Set<FaultName> faults) {
@@ -71,7 +81,8 @@ final class Judgement {
                 .filter(node -> shards.isEmpty() || shards.contains(node.shard()))
                 .map(node -> new StoredValue(
                         node.toString(),
-                        node.values().getOrDefault(key, Optional.empty()).orElse(null)))
+                        node.values().getOrDefault(key, Optional.empty()).orElse(null),
+                        node.ends().getOrDefault(key, StoredValue.NO_END)))
                 .toList();
     }
 }

@@ -17,6 +17,7 @@ final class Obstacles {
                     STALL_MEMBER,
                     KILL_PRIMARY,
                     STALL_PRIMARY,
+                    SILENCE_PRIMARY,
                     KILL_STANDBY,
                     CUT_NETWORK,
                     CUT_LINK,
@@ -24,6 +25,8 @@ final class Obstacles {
                     KILL_AHEAD,
                     REPLACE_WRITER,
                     LOCK_KEYS,
+                    CUT_FEED,
+                    DISABLE_TRIGGERS,
                     PAUSE_REPLAY -> Optional.empty();
             case FILL_DISK -> SmallDisk.obstacle();
             case CLOCK ->

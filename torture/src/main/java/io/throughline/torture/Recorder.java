@@ -2,11 +2,13 @@ package io.throughline.torture;
 
 import io.throughline.torture.check.Wording;
 import io.throughline.torture.clients.Answer;
+import io.throughline.torture.clients.SqlClient;
 import io.throughline.torture.clients.TortureClient;
+import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -37,7 +39,7 @@ final class Recorder {
                         answer.outcome())));
         direct.set(first, operations.size(), answer.direct());
         List<Operation> recorded = List.copyOf(operations.subList(first, operations.size()));
-        if (answer.outcome() != Outcome.OK) {
+        if (answer.outcome() != AnswerKind.OK) {
             noteFailure(recorded.get(0), answer.error());
         }
         return recorded;
@@ -45,8 +47,7 @@ final class Recorder {
 
     private void noteFailure(Operation operation, String error) {
         failures.merge(code(error), 1, Integer::sum);
-        boolean expected = operation.kind() == ClientKind.STRATEGY && error.startsWith("REFUSED ");
-        if (!expected) {
+        if (!isExpected(operation, error)) {
             firstErrors.computeIfAbsent(
                     code(error),
                     code -> "operation %d on key %s (%s): %s"
@@ -54,7 +55,16 @@ final class Recorder {
         }
     }
 
-    /** The first failure of each kind, without the refusals that a client with a partitioning strategy has to expect. */
+    private static boolean isExpected(Operation operation, String error) {
+        if (operation.action() instanceof Action.Put put && put.violatesConstraint()) {
+            // The outcome is unknown if the partition has just moved, or if an earlier try got no answer.
+            return error.contains("DATABASE_REFUSED");
+        }
+        return error.equals(SqlClient.NO_ROW)
+                || (operation.kind() == ClientKind.STRATEGY && error.startsWith("REFUSED "));
+    }
+
+    /** The first failure of each kind, without the refusals of invalid puts and of a client with a partitioning strategy. */
     synchronized List<String> firstErrors() {
         return List.copyOf(firstErrors.values());
     }

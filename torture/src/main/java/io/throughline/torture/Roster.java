@@ -8,14 +8,20 @@ import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientKeyedMap;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.torture.clients.CallsByMap;
 import io.throughline.torture.clients.Children;
 import io.throughline.torture.clients.LocalClient;
 import io.throughline.torture.clients.MapCalls;
 import io.throughline.torture.clients.ResilientCalls;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
+import io.throughline.torture.clients.SqlClient;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.MapName;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,8 +29,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Opens clients of one grid, as its applications would. */
 final class Roster {
-
-    static final String MAP = "kv";
 
     private final TortureGrid grid;
     private final RunClock clock;
@@ -47,15 +51,20 @@ final class Roster {
                                         ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName(),
                                         StringPartitioningStrategy.class.getName()));
             case RESILIENT -> resilient();
-            case EMBEDDED -> children.embedded(grid, MAP, numbers::incrementAndGet, clock);
-            case PYTHON -> children.python(grid, MAP, numbers::incrementAndGet, clock);
+            case SQL -> Seat.of(new SqlClient(numbers.incrementAndGet(), grid, clock));
+            case EMBEDDED -> children.embedded(grid, numbers::incrementAndGet, clock);
+            case PYTHON -> children.python(grid, numbers::incrementAndGet, clock);
         };
     }
 
     private Seat plain(ClientKind kind, ClientConfig config) {
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
-        return Seat.of(
-                new LocalClient(numbers.incrementAndGet(), kind, new MapCalls(client, MAP), clock, client::shutdown));
+        return Seat.of(new LocalClient(
+                numbers.incrementAndGet(),
+                kind,
+                CallsByMap.of(children.values(), (name, values) -> new MapCalls(client, name, values)),
+                clock,
+                client::shutdown));
     }
 
     private Seat resilient() {
@@ -63,10 +72,24 @@ final class Roster {
         ResilientGrid resilient =
                 ResilientGrid.open(client, grid.local().directory().throughlineYaml(), new SimpleMeterRegistry());
         return Seat.of(new LocalClient(
-                numbers.incrementAndGet(), ClientKind.RESILIENT, new ResilientCalls(resilient.map(MAP)), clock, () -> {
+                numbers.incrementAndGet(),
+                ClientKind.RESILIENT,
+                CallsByMap.of(children.values(), (name, values) -> new ResilientCalls(map(resilient, name), values)),
+                clock,
+                () -> {
                     resilient.close();
                     client.shutdown();
                 }));
+    }
+
+    @SuppressWarnings("unchecked") // the map checks the class of each key
+    private ResilientKeyedMap<Object, Object> map(ResilientGrid resilient, String name) {
+        KeyFormat format = name.equals(MapName.ORDERS.text())
+                ? KeyFormat.LONG
+                : grid.config().map(name).orElseThrow().keyFormat();
+        Class<?> keyType =
+                format == KeyFormat.ANY ? Object.class : KeyType.of(format).javaType();
+        return resilient.map(name, (Class<Object>) keyType);
     }
 
     private ClientConfig config() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Where a run keeps its grid, the logs of its clients and, where something was found, the operations. */
@@ -32,11 +33,17 @@ record RunFolder(Path path) {
         return path.resolve("grid");
     }
 
-    void keep(List<Operation> operations) {
+    /** @param keys by their names in the operations */
+    void keep(List<Operation> operations, Map<String, String> keys) {
         try (BufferedWriter file = Files.newBufferedWriter(path.resolve("operations.txt"))) {
             for (Operation operation : operations) {
                 file.write(operation + "\n");
             }
+            Files.write(
+                    path.resolve("keys.txt"),
+                    keys.entrySet().stream()
+                            .map(key -> key.getKey() + " " + key.getValue())
+                            .toList());
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "The operations can't be kept: " + e, e);
         }

@@ -5,6 +5,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridCommand;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.local.StopRequest;
+import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.page.HtmlPage;
 import io.throughline.torture.page.TextSummary;
@@ -25,24 +26,27 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "torture",
         description = {
-            "Clients under real faults on a grid of its own, and a check of all that they saw.",
+            "Injects faults into a grid of its own, and checks that the guarantees hold.",
             "",
-            "Members and PostgreSQL nodes are killed, stalled, cut off, while clients of every kind read and write the same"
-                    + " keys. Each operation is recorded; afterwards the histories are checked against what is promised"
-                    + " to each kind of client, and the rows of every node against what was acknowledged. Ctrl-C ends the"
-                    + " run early; what was recorded is checked all the same.",
+            "It kills, stalls and disconnects members and PostgreSQL servers while several kinds of"
+                    + " client read and write the same keys. It records every operation. Afterwards it checks each"
+                    + " client's history against the guarantees for that kind of client, and every server's rows"
+                    + " against the acknowledged writes. Ctrl-C ends the run early, and the checks still run.",
             ""
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./grid torture                                    a minute, every fault that this machine allows",
+            "  ./grid torture                                    run all supported faults for a minute",
             "  ./grid torture --seconds 1800 --html report.html",
             "  ./grid torture --faults stall-member,kill-primary --clients resilient,python --seed 7",
-            "  ./grid torture --faults none --seconds 20         no faults, and keys that expire after a second",
+            "  ./grid torture --key-format any --value-format any   use objects as keys and values",
+            "  ./grid torture --keep-for --seconds 600           keep entries for an hour, and write by SQL",
+            "  ./grid torture --faults none --seconds 20         run without faults; keys expire after 1 s",
             "",
-            "Exit code 0: nothing found. 1: a promise was broken; the grid's folder is kept. 6: not enough could be checked."
+            "The exit code is 0 if all checks pass, and 6 if too little could be checked. It is 1 if a"
+                    + " guarantee was broken, and the grid's folder is then kept."
         })
 public final class TortureCommand implements GridCommand, Callable<Integer> {
 
@@ -52,10 +56,15 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page with timeline, latencies and findings.")
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "Write a web page with the timeline, the latencies and the findings.")
     private @Nullable Path html;
 
-    @Option(names = "--list-faults", description = "Tell what each fault does, and which can be had here.")
+    @Option(
+            names = "--list-faults",
+            description = "List the faults, with what each does and whether this machine supports it.")
     private boolean listFaults;
 
     @Spec
@@ -74,8 +83,9 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
         TorturePlan plan = options.plan(this::say);
         ExitCode exitCode = ExitCode.FAILED;
         try {
-            say("Seed " + plan.seed() + " (--seed " + plan.seed() + " gives the same faults again)");
-            Evidence evidence = new TortureRun(plan, this::say, stop::isMade).run();
+            say("Seed " + plan.seed() + " (--seed " + plan.seed() + " gives the same formats and faults again)");
+            KeyTable keys = new KeyTable(plan.formats().keys(), plan.clients());
+            Evidence evidence = new TortureRun(plan, keys, this::say, stop::isMade).run();
             say("Checking " + evidence.operations().size() + " operations …");
             Conclusion conclusion = Conclusion.of(plan, evidence);
             if (html != null) {
@@ -83,7 +93,7 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
             }
             exitCode = conclusion.exitCode();
             if (exitCode != ExitCode.DONE) {
-                plan.folder().keep(evidence.operations());
+                plan.folder().keep(evidence.operations(), keys.all());
             }
             print(conclusion);
             return exitCode;
@@ -123,7 +133,7 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
         for (FaultName fault : FaultName.values()) {
             Optional<String> obstacle = Obstacles.to(fault);
             out.printf(
-                    "%-14s %s%s%n",
+                    "%-16s %s%s%n",
                     fault.text(),
                     fault.deed(),
                     obstacle.map(why -> " (can't be had here: " + why + ")").orElse(""));

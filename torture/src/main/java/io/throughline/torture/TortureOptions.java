@@ -2,7 +2,10 @@ package io.throughline.torture;
 
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.format.Formats;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.workload.Workload;
@@ -38,63 +41,87 @@ public final class TortureOptions {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "60",
-            description = "For how long clients work and faults come. Default: 60")
+            description = "How long to run the clients and inject faults. Default: ${DEFAULT-VALUE}")
     private int seconds = 60;
 
-    @Option(names = "--once", description = "End as soon as each fault has been once, at the latest after --seconds.")
+    @Option(
+            names = "--once",
+            description = "Stop as soon as each fault has occurred once, or after --seconds at the latest.")
     private boolean once;
 
     @Option(
             names = "--faults",
             paramLabel = "NAMES",
             split = ",",
-            description =
-                    "Which faults, as kill-member,stall-primary, or none; --list-faults tells what each does. Default:"
-                            + " all that this machine allows")
+            description = "The faults to inject, such as kill-member,stall-primary, or 'none'. --list-faults"
+                    + " describes them. Default: all that this machine supports.")
     private @Nullable List<String> faults;
 
     @Option(
             names = "--ttl",
             paramLabel = "SECONDS",
-            description = "The time to live of the map, 1 to 5. Default: 5, and 1 with --faults none")
+            description = "The map's time to live, from 1 to 5. Default: 5, or 1 with --faults none.")
     private @Nullable Integer ttl;
+
+    @Option(
+            names = "--keep-for",
+            description =
+                    "Give the maps outside-writes: seen-at-once and keep-for: 1h. This adds a client that writes by SQL,"
+                            + " and the faults cut-feed and disable-triggers.")
+    private boolean keepFor;
 
     @Option(
             names = "--pause",
             paramLabel = "MILLIS",
             defaultValue = "40",
-            description = "How long each thread of a client pauses between its turns, on average. Default: 40")
+            description = "The average pause of each client thread between its operations. Default: ${DEFAULT-VALUE}")
     private int pause = 40;
 
     @Option(
             names = "--clients",
             paramLabel = "NAMES",
             split = ",",
-            description =
-                    "Which clients, one of each name: java (the stock client), resilient, embedded (a member in an"
-                            + " application), python, strategy (a stock client with a partitioning strategy). Default:"
-                            + " java,java,resilient,resilient,embedded, strategy for the routed keys, and python where it is there")
+            description = "The clients to run; repeat a name for several. The kinds are java (the standard"
+                    + " client), resilient, embedded (a member in an application), python, and strategy (the"
+                    + " standard client with a partitioning strategy). Default: two each of java and"
+                    + " resilient, one embedded, one strategy for the routed keys, and one python if it is"
+                    + " installed.")
     private @Nullable List<String> clients;
 
     @Option(
             names = "--keys",
             paramLabel = "NAMES",
             split = ",",
-            description = "Which kinds of keys, as claim,mixed (docs/torture.md). Default: all")
+            description = "The kinds of keys to use, such as claim,mixed. docs/torture.md describes them."
+                    + " Default: all kinds.")
     private @Nullable List<String> keys;
+
+    @Option(
+            names = "--key-format",
+            paramLabel = "FORMAT",
+            description = "The map's key-format: text, long, integer, uuid or any. Default: chosen by the seed.")
+    private @Nullable KeyFormat keyFormat;
+
+    @Option(
+            names = "--value-format",
+            paramLabel = "FORMAT",
+            description = "The map's value-format: text, json, binary or any. Default: chosen by the seed.")
+    private @Nullable ValueFormat valueFormat;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "The same seed gives the same faults in the same order. Default: another each time; it is"
-                    + " printed")
+            description =
+                    "The same seed gives the same formats, and the same faults in the same order. Default: a new seed, which is"
+                            + " printed.")
     private @Nullable Long seed;
 
     @Option(
             names = "--python",
             paramLabel = "FILE",
             defaultValue = "python3",
-            description = "Interpreter that has clients/python, or finds it by PYTHONPATH. Default: python3")
+            description = "A Python interpreter that has clients/python installed, or finds it through"
+                    + " PYTHONPATH. Default: ${DEFAULT-VALUE}")
     private String python = "python3";
 
     /**
@@ -115,22 +142,45 @@ public final class TortureOptions {
             throw new CommandFailed(ExitCode.USAGE, "--once needs a fault; with --faults none, use --seconds alone");
         }
         Duration timeToLive = ttl(possible);
-        List<Workload> used = keys == null
-                ? List.of(Workload.values())
-                : keys.stream().map(TortureOptions::named).toList();
-        List<ClientKind> there = clients(used, say);
+        long chosenSeed = seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed;
+        Formats ofSeed = Formats.ofSeed(chosenSeed);
+        Formats formats = new Formats(
+                keyFormat == null ? ofSeed.keys() : keyFormat, valueFormat == null ? ofSeed.values() : valueFormat);
+        List<Workload> used = workloads(formats, say);
+        List<ClientKind> there = new ArrayList<>(clients(used, say));
         refuseIdle(there, used);
+        if (Workload.of(ClientKind.SQL).stream().anyMatch(used::contains)) {
+            there.add(ClientKind.SQL);
+        }
         return new TorturePlan(
                 Duration.ofSeconds(seconds),
                 once,
                 possible,
                 timeToLive,
+                keepFor,
                 Duration.ofMillis(pause),
                 there,
                 used,
-                seed == null ? new Random().nextInt(Integer.MAX_VALUE) : seed,
+                formats,
+                chosenSeed,
                 RunFolder.make(),
                 python);
+    }
+
+    private List<Workload> workloads(Formats formats, Consumer<String> say) {
+        List<Workload> used = new ArrayList<>(
+                keys == null
+                        ? List.of(Workload.values())
+                        : keys.stream().map(TortureOptions::named).toList());
+        if (!keepFor) {
+            if (used.removeAll(Workload.of(ClientKind.SQL)) && keys != null) {
+                throw new CommandFailed(ExitCode.USAGE, "--keys: sql and table-sql need --keep-for");
+            }
+        } else if ((formats.keys() == KeyFormat.ANY || formats.values() == ValueFormat.ANY)
+                && used.removeAll(List.of(Workload.SQL))) {
+            say.accept("Without the keys sql: SQL cannot write the format any.");
+        }
+        return used;
     }
 
     private Duration ttl(List<FaultName> possible) {
@@ -149,20 +199,27 @@ public final class TortureOptions {
             return List.of();
         }
         if (faults != null) {
-            return faults.stream().map(TortureOptions::wanted).toList();
+            return faults.stream().map(this::wanted).toList();
         }
         return Stream.of(FaultName.values())
+                .filter(fault -> keepFor || !fault.strikesFeed())
                 .filter(fault -> {
-                    Optional<String> obstacle = Obstacles.to(fault);
+                    Optional<String> obstacle = keepFor && fault == FaultName.CLOCK
+                            ? Optional.of(
+                                    "it would let every read of the run be a minute older. Name it in --faults to have it.")
+                            : Obstacles.to(fault);
                     obstacle.ifPresent(why -> say.accept("Without " + fault.text() + ": " + why));
                     return obstacle.isEmpty();
                 })
                 .toList();
     }
 
-    private static FaultName wanted(String name) {
+    private FaultName wanted(String name) {
         try {
             FaultName fault = FaultName.of(name);
+            if (fault.strikesFeed() && !keepFor) {
+                throw new CommandFailed(ExitCode.USAGE, "--faults: " + name + " needs --keep-for");
+            }
             Obstacles.to(fault).ifPresent(why -> {
                 throw new CommandFailed(ExitCode.USAGE, name + " can't be had here: " + why);
             });

@@ -1,6 +1,7 @@
 package io.throughline.torture;
 
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.torture.format.Formats;
 import io.throughline.torture.grid.TortureNeeds;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.nemesis.FaultName;
@@ -15,6 +16,7 @@ import java.util.List;
  * @param once whether it ends as soon as each fault has been
  * @param faults empty for a run without faults
  * @param ttl the time to live of the map
+ * @param keepFor whether the maps that allow it have {@code keep-for}
  * @param pause of each thread between two turns, on average
  * @param keys which kinds of them
  * @param seed of the schedule of faults and of what clients choose
@@ -26,12 +28,17 @@ record TorturePlan(
         boolean once,
         List<FaultName> faults,
         Duration ttl,
+        boolean keepFor,
         Duration pause,
         List<ClientKind> clients,
         List<Workload> keys,
+        Formats formats,
         long seed,
         RunFolder folder,
         String python) {
+
+    /** Each of the SQL client's threads has four keys, so it writes a key every 12 s on average. */
+    private static final Duration SQL_PAUSE = Duration.ofSeconds(3);
 
     TorturePlan {
         faults = List.copyOf(faults);
@@ -41,13 +48,17 @@ record TorturePlan(
 
     /** What each thread of this kind of client does. */
     Worker.Job job(ClientKind kind) {
-        return new Worker.Job(Workload.of(kind).stream().filter(keys::contains).toList(), ttl, pause, faults.isEmpty());
+        return new Worker.Job(
+                Workload.of(kind).stream().filter(keys::contains).toList(),
+                ttl,
+                kind == ClientKind.SQL ? SQL_PAUSE : pause,
+                faults.isEmpty());
     }
 
-    /** By the seed. */
+    /** The seed chooses it, unless {@code keep-for} rules out the standbys. */
     ReadFrom readFrom() {
         List<ReadFrom> all = List.of(ReadFrom.values());
-        return all.get(Math.floorMod(seed, all.size()));
+        return keepFor ? ReadFrom.PRIMARY : all.get(Math.floorMod(seed, all.size()));
     }
 
     TortureNeeds needs() {
@@ -56,6 +67,8 @@ record TorturePlan(
                 faults.contains(FaultName.FILL_DISK),
                 faults.contains(FaultName.CLOCK),
                 readFrom(),
-                ttl);
+                ttl,
+                formats,
+                keepFor);
     }
 }

@@ -2,11 +2,18 @@ package io.throughline.torture;
 
 import io.throughline.localpostgres.Progress;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.clients.KeyedSeat;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
+import io.throughline.torture.format.KeyTable;
+import io.throughline.torture.format.RowDecoder;
+import io.throughline.torture.format.ValueTexts;
+import io.throughline.torture.grid.FeedCounts;
+import io.throughline.torture.grid.FeedWatch;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.MapName;
 import io.throughline.torture.nemesis.Faults;
 import io.throughline.torture.nemesis.Nemesis;
 import io.throughline.torture.nemesis.Schedule;
@@ -40,6 +47,7 @@ final class TortureRun {
     private final TorturePlan plan;
     private final Consumer<String> say;
     private final BooleanSupplier stopped;
+    private final KeyTable keys;
     private final Recorder recorder = new Recorder();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Crew crew = new Crew(ANSWERED_WITHIN);
@@ -48,14 +56,15 @@ final class TortureRun {
      * @param say told what happens, a line each
      * @param stopped asked again and again; once true, clients and faults end and what was recorded is looked at
      */
-    TortureRun(TorturePlan plan, Consumer<String> say, BooleanSupplier stopped) {
+    TortureRun(TorturePlan plan, KeyTable keys, Consumer<String> say, BooleanSupplier stopped) {
         this.plan = plan;
+        this.keys = keys;
         this.say = say;
         this.stopped = stopped;
     }
 
     Evidence run() throws InterruptedException {
-        say.accept("Starting a grid in " + plan.folder().path() + ", read.from: "
+        say.accept("Starting a grid in " + plan.folder().path() + ", " + plan.formats() + ", read.from: "
                 + plan.readFrom().name().toLowerCase(Locale.ROOT) + " …");
         Progress progress = (place, step) -> say.accept((place + " " + step).strip());
         try (TortureGrid grid = TortureGrid.start(plan.folder().grid(), plan.needs(), progress, stopped)) {
@@ -65,7 +74,10 @@ final class TortureRun {
 
     private Evidence on(TortureGrid grid) throws InterruptedException {
         RunClock clock = RunClock.begin();
-        try {
+        try (FeedWatch feed = new FeedWatch(grid)) {
+            if (plan.keepFor()) {
+                feed.start();
+            }
             openClients(grid, clock);
             awaitWell(grid); // partitions move while the member within an application joins
             crew.start();
@@ -83,7 +95,7 @@ final class TortureRun {
             }
             List<String> unanswered = endClients();
             say.accept("Reading the rows of every node …");
-            FinalRows rows = FinalRows.read(grid.config(), "kv.entries", PATIENCE);
+            FinalRows rows = FinalRows.read(grid.config(), new RowDecoder(plan.formats(), keys), PATIENCE, clock::now);
             return new Evidence(
                     recorder.operations(),
                     recorder.direct(),
@@ -93,7 +105,9 @@ final class TortureRun {
                     rows,
                     ailments,
                     unanswered,
-                    nemesis.isPresent() ? List.of() : recorder.firstErrors());
+                    nemesis.map(Nemesis::unrecovered).orElse(List.of()),
+                    nemesis.isPresent() ? List.of() : recorder.firstErrors(),
+                    plan.keepFor() ? feed.counts() : FeedCounts.NONE);
         } finally {
             endClients();
         }
@@ -107,7 +121,7 @@ final class TortureRun {
         return Optional.of(new Nemesis(
                 new Schedule(plan.seed(), plan.faults()),
                 plan.once() ? plan.faults().size() : Integer.MAX_VALUE,
-                Faults.of(grid, plan.faults(), Roster.MAP, clock::now),
+                Faults.of(grid, plan.faults(), MapName.KV.text(), keys, clock::now),
                 grid::ailments,
                 RECOVERY,
                 clock::now,
@@ -119,12 +133,13 @@ final class TortureRun {
     }
 
     private void openClients(TortureGrid grid, RunClock clock) {
+        ValueTexts values = ValueTexts.of(plan.formats().values(), plan.clients());
         Roster roster = new Roster(
-                grid, clock, new Children(plan.python(), plan.folder().path()));
+                grid, clock, new Children(plan.python(), plan.folder().path(), values));
         int number = 0;
         for (ClientKind kind : plan.clients()) {
             say.accept("Opening a client: " + kind.name().toLowerCase(Locale.ROOT) + " …");
-            Seat seat = roster.open(kind);
+            Seat seat = new KeyedSeat(roster.open(kind), keys);
             number++;
             List<Worker> workers = new ArrayList<>();
             for (int thread = 0; thread < Worker.THREADS; thread++) {

@@ -90,14 +90,14 @@ final class Worker implements Runnable {
             }
             return done;
         };
-        workload.turn(hands, key, random, () -> fresh(client));
+        workload.turn(client.kind(), hands, key, random, () -> fresh(client));
         asked = "";
     }
 
     private void readBackups(TortureClient client, Request after) {
         Map<String, Action> reads = new HashMap<>();
         after.actions().keySet().forEach(key -> reads.put(key, new Action.Get(null)));
-        perform(client, new Request(Call.READ_BACKUP, reads));
+        perform(client, new Request(after.map(), Call.READ_BACKUP, reads));
     }
 
     private List<Operation> perform(TortureClient client, Request request) {

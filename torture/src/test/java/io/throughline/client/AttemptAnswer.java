@@ -14,7 +14,8 @@ public enum AttemptAnswer {
             case WRITTEN -> WRITTEN;
             case LATE, LOCKED, ASK_THE_SHARD, REFUSED_BY_THIS_MEMBER -> FALL_BACK;
             case REFUSED -> REFUSED;
-            case AHEAD -> throw new IllegalStateException("the model's clients are not ahead of the shard's clock");
+            case AHEAD, ALTERED ->
+                throw new IllegalStateException("the model has no clock that is ahead, and no trigger");
         };
     }
 }

@@ -31,4 +31,13 @@ final class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "com.hazelcast..", "java.sql..", "java.net..", "io.throughline.cli..", "io.throughline.client..");
+
+    /** BackupReader looks into a backup's memory to check the product, so it must not use the product's own code for that. */
+    @ArchTest
+    static final ArchRule only_one_package_uses_the_internals_of_hazelcast = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.BackupReader(\\$.*)?")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("com.hazelcast..impl..", "com.hazelcast.internal..");
 }

@@ -3,6 +3,7 @@ package io.throughline.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.ExitCode;
+import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.page.TortureResult;
 import java.nio.file.Path;
@@ -14,15 +15,37 @@ import org.junit.jupiter.api.Test;
 final class ConclusionTest {
 
     private static Conclusion of(List<String> ailments, List<String> unanswered) {
-        return of(ailments, unanswered, List.of());
+        return of(ailments, unanswered, List.of(), List.of());
     }
 
-    private static Conclusion of(List<String> ailments, List<String> unanswered, List<String> errors) {
-        FinalRows rows = new FinalRows(List.of(), List.of());
+    private static Conclusion of(
+            List<String> ailments, List<String> unanswered, List<String> unrecovered, List<String> errors) {
+        return of(ailments, unanswered, unrecovered, errors, FeedCounts.NONE);
+    }
+
+    private static Conclusion of(
+            List<String> ailments,
+            List<String> unanswered,
+            List<String> unrecovered,
+            List<String> errors,
+            FeedCounts feed) {
+        FinalRows rows = new FinalRows(List.of(), List.of(), 0);
         Evidence evidence = new Evidence(
-                List.of(), new BitSet(), Map.of(), List.of(), List.of(), rows, ailments, unanswered, errors);
+                List.of(),
+                new BitSet(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                rows,
+                ailments,
+                unanswered,
+                unrecovered,
+                errors,
+                feed);
         return new Conclusion(
-                TortureResult.of(1, List.of(), List.of(), Judgement.of(evidence)), evidence, Path.of("kept"));
+                TortureResult.of(1, "long", "json", List.of(), List.of(), Judgement.of(evidence)),
+                evidence,
+                Path.of("kept"));
     }
 
     @Test
@@ -35,11 +58,27 @@ final class ConclusionTest {
     }
 
     @Test
+    void a_member_that_does_not_find_the_new_primary_is_a_broken_promise() {
+        Conclusion conclusion = of(List.of(), List.of(), List.of("member-2 has no primary"), List.of());
+
+        assertThat(conclusion.exitCode()).isEqualTo(ExitCode.NO);
+        assertThat(conclusion.remarks()).contains("Did not recover: member-2 has no primary");
+    }
+
+    @Test
     void an_error_in_a_run_without_faults_is_a_broken_promise() {
-        Conclusion conclusion = of(List.of(), List.of(), List.of("couldn't obtain lock"));
+        Conclusion conclusion = of(List.of(), List.of(), List.of(), List.of("couldn't obtain lock"));
 
         assertThat(conclusion.exitCode()).isEqualTo(ExitCode.NO);
         assertThat(conclusion.remarks()).contains("Failed although no fault struck: couldn't obtain lock");
+    }
+
+    @Test
+    void a_kept_entry_that_differs_from_its_row_is_a_broken_promise() {
+        Conclusion conclusion = of(List.of(), List.of(), List.of(), List.of(), new FeedCounts(9, 1, 0, 5, 1));
+
+        assertThat(conclusion.exitCode()).isEqualTo(ExitCode.NO);
+        assertThat(conclusion.json().at("/feed/mismatches").intValue()).isOne();
     }
 
     @Test

@@ -7,8 +7,8 @@ import io.throughline.torture.clients.Answer;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
-import io.throughline.torture.history.Outcome;
 import io.throughline.torture.history.Request;
 import io.throughline.torture.workload.Workload;
 import java.time.Duration;
@@ -53,8 +53,8 @@ final class CrewTest {
             long invoked = CLOCK.now();
             asked.countDown();
             return answered
-                    ? new Answer(request.actions(), invoked, CLOCK.now(), Outcome.OK, false, "")
-                    : new Answer(request.actions(), invoked, afterClose(), Outcome.UNKNOWN, false, "closed");
+                    ? new Answer(request.actions(), invoked, CLOCK.now(), AnswerKind.OK, false, "")
+                    : new Answer(request.actions(), invoked, afterClose(), AnswerKind.UNKNOWN, false, "closed");
         }
 
         private long afterClose() {
@@ -93,7 +93,7 @@ final class CrewTest {
         assertThat(crew.end()).singleElement().asString().contains("Put").endsWith(" by client 7");
 
         assertThat(recorder.operations())
-                .filteredOn(operation -> operation.outcome() == Outcome.UNKNOWN)
+                .filteredOn(operation -> operation.outcome() == AnswerKind.UNKNOWN)
                 .isNotEmpty()
                 .allMatch(operation -> operation.client() == 7);
         assertThat(crew.end()).isEmpty();
@@ -106,6 +106,6 @@ final class CrewTest {
         stop.countDown();
 
         assertThat(crew.end()).isEmpty();
-        assertThat(recorder.operations()).allMatch(operation -> operation.outcome() == Outcome.OK);
+        assertThat(recorder.operations()).allMatch(operation -> operation.outcome() == AnswerKind.OK);
     }
 }

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.torture.check.CheckResult;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.check.Verdict;
+import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.NodeRows;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
 import java.util.BitSet;
@@ -25,20 +26,30 @@ final class JudgementTest {
     private static final long SECOND = 1_000_000_000L;
 
     private static NodeRows node(String shard, String node, Map<String, Optional<String>> values) {
-        return new NodeRows(shard, node, node.equals("a"), values);
+        return new NodeRows(shard, node, node.equals("a"), values, Map.of());
     }
 
     private static FinalRows rows(NodeRows... nodes) {
-        return new FinalRows(List.of(nodes), List.of());
+        return new FinalRows(List.of(nodes), List.of(), 0);
     }
 
     private static Operation operation(int id, Action action, long begun, long ended) {
-        return new Operation(id, id, ClientKind.PLAIN, "k", action, begun * SECOND, ended * SECOND, Outcome.OK);
+        return new Operation(id, id, ClientKind.PLAIN, "k", action, begun * SECOND, ended * SECOND, AnswerKind.OK);
     }
 
     private static CheckResult judged(List<Operation> operations, List<Nemesis.Unrest> unrest, FinalRows rows) {
         return Judgement.of(new Evidence(
-                operations, new BitSet(), Map.of(), List.of(), unrest, rows, List.of(), List.of(), List.of()));
+                operations,
+                new BitSet(),
+                Map.of(),
+                List.of(),
+                unrest,
+                rows,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                FeedCounts.NONE));
     }
 
     @Test

@@ -25,12 +25,16 @@ final class NoFaultsTortureTest {
                         "--faults=none",
                         "--seconds=15",
                         "--seed=3",
+                        "--key-format=any",
+                        "--value-format=any",
                         "--clients=java,java,java,strategy",
-                        "--keys=bulk,sum,locked,routed",
+                        "--keys=bulk,sum,locked,routed,timed,table,table-bulk",
                         "--json");
 
         assertThat(exitCode).as(err + out.toString()).isZero();
         JsonNode report = new ObjectMapper().readTree(out.toString());
+        assertThat(report.path("keyFormat").asText()).isEqualTo("any");
+        assertThat(report.path("valueFormat").asText()).isEqualTo("any");
         assertThat(report.path("faults")).isEmpty();
         assertThat(report.path("operations").intValue()).isGreaterThan(200);
         assertThat(report.path("nodesRead").intValue()).isEqualTo(6);

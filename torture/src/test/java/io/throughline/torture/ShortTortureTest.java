@@ -45,8 +45,9 @@ final class ShortTortureTest {
                         "--once",
                         "--seconds=600",
                         "--seed=" + SEED,
-                        "--clients=java,java,resilient,resilient,embedded",
-                        "--keys=reg,list,count,claim,reg-direct,list-direct,mixed,once",
+                        "--key-format=long",
+                        "--value-format=any",
+                        "--clients=java,java,resilient,resilient,embedded,strategy",
                         "--faults=" + String.join(",", faults),
                         "--html=" + page,
                         "--json");
@@ -59,6 +60,9 @@ final class ShortTortureTest {
         assertThat(met).containsExactlyInAnyOrderElementsOf(faults);
         assertThat(report.path("operations").intValue()).isGreaterThan(5_000);
         assertThat(report.path("nodesRead").intValue()).isEqualTo(6);
+        assertThat(report.path("failures").has("REFUSED DATABASE_REFUSED"))
+                .as("the user's table has refused puts that violate its constraint")
+                .isTrue();
         assertThat(Files.readString(page)).contains("<html");
         assertThat(Path.of(report.path("folder").asText()))
                 .as("nothing is left")

@@ -30,31 +30,35 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         description = {
-            "Measure Throughline beside its peers, on shards and members of its own.",
+            "Compares Throughline's speed with that of alternatives, called peers.",
             "",
-            "Two shards of three PostgreSQL servers run for all; in each round every peer has its turn, with three fresh"
-                    + " members of the same JVM options, a fresh load generator and the same rows. Figures are"
-                    + " medians over the rounds, ratios are within each round. At the end of each turn every"
-                    + " acknowledged write is looked for on the primaries and the standbys.",
+            "The benchmark starts its own shards, which all peers share. In each round, every peer runs"
+                    + " once, with three new members, the same JVM options, a new load generator and the same rows."
+                    + " The figures are medians over the rounds, and ratios are calculated within each round. After"
+                    + " each peer's run, the benchmark checks that every acknowledged write is on the primaries and"
+                    + " the standbys.",
             ""
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./grid bench --list                               the peers and the workloads",
-            "  ./grid bench --rounds 3 --in-flight 64,256,1024   puts, about an hour",
+            "  ./grid bench --list                               list the peers and the workloads",
+            "  ./grid bench --rounds 3 --in-flight 64,256,1024   compare puts; takes about an hour",
             "  ./grid bench --peers throughline,jdbc --workloads put,mixed,read-cold",
+            "  ./grid bench --peers throughline,objects --same-members --in-flight 256 --warm-up 20s",
+            "  ./grid bench --peers table,table-jdbc,table-generic --same-members --in-flight 256",
             "  ./grid bench --value-size 16KiB --html bench.html",
             "",
-            "Exit code 0: measured and proven. 1: an acknowledged write is missing or stale. 6: a peer's turn failed, or it was"
-                    + " stopped: what was measured is shown."
+            "The exit code is 0 if all runs were measured and verified, and 1 if an acknowledged write is"
+                    + " missing or stale. It is 6 if a peer's run failed or you stopped the benchmark; the results"
+                    + " so far are still shown."
         })
 public final class BenchCommand implements GridCommand, Callable<Integer> {
 
     private static final int MEMBERS = 3;
 
-    @Option(names = "--list", description = "Show the peers and the workloads, and measure nothing")
+    @Option(names = "--list", description = "List the peers and the workloads, and exit.")
     private boolean list;
 
     @Mixin
@@ -64,14 +68,14 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
             names = "--bench-dir",
             paramLabel = "DIR",
             defaultValue = ".grid-bench",
-            description = "Where the shards' data and all logs are while it runs; on the disk that is to be measured."
-                    + " Default: .grid-bench; it is removed at the end, unless --keep is given")
+            description = "The folder for the shards' data and all logs. Put it on the disk that you want to"
+                    + " measure. It is deleted at the end, unless you give --keep. Default: ${DEFAULT-VALUE}")
     private Path folder = Path.of(".grid-bench");
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page with plots as well")
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write the results as a web page with plots.")
     private @Nullable Path html;
 
-    @Option(names = "--keep", description = "Keep that folder")
+    @Option(names = "--keep", description = "Keep the folder of --bench-dir.")
     private boolean keep;
 
     @Mixin
@@ -91,14 +95,14 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
         return StopRequest.answeredBy(stop -> exitCode(measure(plan, stop)), "The comparison was interrupted.");
     }
 
-    private static ExitCode exitCode(Outcome outcome) {
+    private static ExitCode exitCode(ComparisonResult outcome) {
         if (!outcome.proven()) {
             return ExitCode.NO;
         }
         return outcome.stepsMissing() == 0 ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    private Outcome measure(Plan plan, StopRequest stop) throws InterruptedException {
+    private ComparisonResult measure(Plan plan, StopRequest stop) throws InterruptedException {
         PrintWriter err = spec.commandLine().getErr();
         Progress progress = new Progress(plan, err);
         err.printf(
@@ -113,7 +117,7 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
                         plan.heap(),
                         plan.memberConnections(),
                         new ClassPaths(Path.of(System.getProperty("throughline.peers", "bench/peers/target/peers"))));
-                Outcome outcome = new Comparison(plan, place, progress, stop::isMade).run();
+                ComparisonResult outcome = new Comparison(plan, place, progress, stop::isMade).run();
                 print(outcome); // before anything else can fail
                 writePage(outcome);
                 return outcome;
@@ -121,7 +125,7 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
         }
     }
 
-    private void print(Outcome outcome) {
+    private void print(ComparisonResult outcome) {
         if (json.wanted()) {
             json.print(ComparisonJson.of(outcome));
             return;
@@ -137,7 +141,7 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
         }
     }
 
-    private void writePage(Outcome outcome) {
+    private void writePage(ComparisonResult outcome) {
         if (html != null) {
             write(html, ComparisonHtml.of(outcome));
         }

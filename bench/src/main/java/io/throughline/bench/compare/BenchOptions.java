@@ -39,7 +39,7 @@ public final class BenchOptions {
             split = ",",
             paramLabel = "PEER",
             defaultValue = "throughline,mapstore,mapstore-271,jdbc,batches,empty",
-            description = "Which peers, as --list shows them, or all. Default: ${DEFAULT-VALUE}")
+            description = "The peers to measure, as --list names them, or 'all'. Default: ${DEFAULT-VALUE}")
     private List<String> peers = List.of();
 
     @Option(
@@ -47,7 +47,7 @@ public final class BenchOptions {
             split = ",",
             paramLabel = "WORKLOAD",
             defaultValue = "put",
-            description = "What callers do, as --list shows it, or all. Default: put")
+            description = "The workloads to run, as --list names them, or 'all'. Default: ${DEFAULT-VALUE}")
     private List<String> workloads = List.of();
 
     @Option(
@@ -55,79 +55,90 @@ public final class BenchOptions {
             split = ",",
             paramLabel = "N",
             defaultValue = "1,16,64,256,1024",
-            description = "Callers, each with one operation at a time. Default: ${DEFAULT-VALUE}")
+            description = "The numbers of concurrent callers to measure. Each caller runs one operation at a"
+                    + " time. Default: ${DEFAULT-VALUE}")
     private List<Integer> inFlight = List.of();
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "5",
-            description =
-                    "In each, every peer has its turn, another one first, every second time backwards. Default: 5")
+            description = "The number of rounds. The order of the peers changes from round to round. Default:"
+                    + " ${DEFAULT-VALUE}")
     private int rounds;
+
+    @Option(
+            names = "--same-members",
+            description = "Start and warm up the members only once, and let the peers take turns at each workload. This"
+                    + " is much quicker and less noisy. The peers throughline, objects, table and table-jdbc take"
+                    + " turns. Any other peer runs all its rounds after them, so its ratios are less exact.")
+    private boolean sameMembers;
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "5",
-            description = "How long each number of callers is measured. Default: 5")
+            description = "How long to measure each number of callers. Default: ${DEFAULT-VALUE}")
     private double seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "TIME",
             defaultValue = "150s",
-            description =
-                    "How long each peer is loaded before it is measured, as its JVMs are new: the compiler of members on two"
-                            + " cores is busy for some minutes. Default: 150s")
+            description = "How long to load each peer before measuring it. On two cores, the JIT compilers of"
+                    + " new members are busy for some minutes. Default: ${DEFAULT-VALUE}")
     private String warmUp = "150s";
 
     @Option(
             names = "--value-size",
             paramLabel = "SIZE",
             defaultValue = "200",
-            description = "Bytes of each value, as 200 or 16KiB. Default: 200")
+            description = "The size of each value, such as 200 or 16KiB. Default: ${DEFAULT-VALUE}")
     private String valueBytes = "200";
 
     @Option(
             names = "--shards",
             paramLabel = "N",
             defaultValue = "2",
-            description = "Shards, of three servers each. Default: 2")
+            description = "The number of shards, each with three servers. Default: ${DEFAULT-VALUE}")
     private int shards;
 
     @Option(
             names = "--partitions",
             paramLabel = "N",
             defaultValue = "271",
-            description = "Partitions, in which keys are written one after the other. Default: 271, as it ships")
+            description =
+                    "The number of partitions. Each partition writes one key at a time. Default: ${DEFAULT-VALUE}")
     private int partitions;
 
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description = "Keys, all of them on the shards beforehand. Default: 100000, or as many as take 64 MiB")
+            description = "The number of keys, which are all stored before the run. Default: 100000, or fewer"
+                    + " if they would exceed 64 MiB.")
     private @Nullable Integer keys;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "512m",
-            description = "Of each member, as in -Xmx. Default: 512m, as ./grid up has it")
+            description = "The heap of each member, written as for -Xmx. Default: ${DEFAULT-VALUE}")
     private String heap = "512m";
 
     @Option(
             names = "--member-connections",
             paramLabel = "N",
             defaultValue = "5",
-            description = "Of each peer's member to each shard. Default: 5, as Throughline's pool-size")
+            description = "The connections from each of a peer's members to each shard. The default is"
+                    + " Throughline's pool-size. Default: ${DEFAULT-VALUE}")
     private int memberConnections;
 
     @Option(
             names = "--direct-connections",
             paramLabel = "N",
             defaultValue = "160",
-            description = "Of peers without a grid, to all shards together. Default: 160")
+            description =
+                    "The total connections of a peer that has no members, such as jdbc. Default: ${DEFAULT-VALUE}")
     private int directConnections;
 
     /** @throws CommandFailed if an option is out of its range */
@@ -174,7 +185,8 @@ public final class BenchOptions {
                 (int) bytes,
                 heap,
                 memberConnections,
-                directConnections);
+                directConnections,
+                sameMembers);
     }
 
     private static <T> List<T> named(List<String> ids, Function<String, Optional<T>> find, T[] all, String option) {

@@ -13,7 +13,7 @@ public final class ComparisonHtml {
 
     private ComparisonHtml() {}
 
-    public static String of(Outcome outcome) {
+    public static String of(ComparisonResult outcome) {
         // Within a script no text may look like its end.
         String measured = ComparisonJson.of(outcome).toString().replace("</", "<\\/");
         return template().replace(PLACE, measured);

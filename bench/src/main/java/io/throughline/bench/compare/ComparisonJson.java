@@ -12,7 +12,7 @@ public final class ComparisonJson {
 
     private ComparisonJson() {}
 
-    public static ObjectNode of(Outcome outcome) {
+    public static ObjectNode of(ComparisonResult outcome) {
         ObjectMapper json = new ObjectMapper();
         ObjectNode root = json.createObjectNode();
         Plan plan = outcome.plan();
@@ -26,6 +26,7 @@ public final class ComparisonJson {
                 .put("heap", plan.heap())
                 .put("memberConnections", plan.memberConnections())
                 .put("directConnections", plan.directConnections())
+                .put("sameMembers", plan.sameMembers())
                 .put("machine", machine())
                 .put("proven", outcome.proven())
                 .put("stepsMissing", outcome.stepsMissing());

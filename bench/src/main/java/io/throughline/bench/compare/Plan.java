@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
  * @param heap of each member, as in -Xmx
  * @param memberConnections of each peer's member to each shard
  * @param directConnections of a peer without a grid, to all shards together
+ * @param sameMembers whether members are started once for all rounds, and the peers that can do so take turns on them
  */
 public record Plan(
         List<Peer> peers,
@@ -31,7 +32,8 @@ public record Plan(
         int valueBytes,
         String heap,
         int memberConnections,
-        int directConnections) {
+        int directConnections,
+        boolean sameMembers) {
 
     private static final Duration LONGEST_REHEARSAL = Duration.ofSeconds(10);
 
@@ -58,12 +60,25 @@ public record Plan(
         return share.compareTo(LONGEST_REHEARSAL) < 0 ? share : LONGEST_REHEARSAL;
     }
 
-    /** Whether this is measured: limits don't do everything. */
+    /** Whether this is measured: limits don't do everything, and a table of ten columns takes single puts and gets on one shard. */
     public boolean includes(Peer peer, Workload workload) {
         return switch (peer) {
             case BATCHES -> workload == Workload.PUT;
             case EMPTY, NO_STORE -> !workload.cold() && workload != Workload.PUT_SLOW_SHARD;
-            case THROUGHLINE, STANDBYS, MAPSTORE, MAPSTORE_271, JDBC, LOOK_ASIDE, GENERIC, IGNITE, INFINISPAN -> true;
+            // Its puts are too slow to bring the keys into memory before the first of them expire.
+            case TABLE_GENERIC -> includes(Peer.TABLE, workload) && !workload.cached();
+            case TABLE, TABLE_JDBC ->
+                workload.entries() == 1 && workload != Workload.DELETE && workload != Workload.PUT_SLOW_SHARD;
+            case THROUGHLINE,
+                    STANDBYS,
+                    OBJECTS,
+                    MAPSTORE,
+                    MAPSTORE_271,
+                    JDBC,
+                    LOOK_ASIDE,
+                    GENERIC,
+                    IGNITE,
+                    INFINISPAN -> true;
         };
     }
 
@@ -79,6 +94,11 @@ public record Plan(
                         .map(count -> Math.max(1, count / entries) * entries)
                         .distinct()
                         .toList();
+    }
+
+    /** Returns how often a load generator is started, and its rows are checked. */
+    public int turns() {
+        return (sameMembers ? 1 : rounds) * peers.size();
     }
 
     /** That all rounds have together. */

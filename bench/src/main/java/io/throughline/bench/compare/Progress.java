@@ -20,8 +20,7 @@ public final class Progress implements Telling {
     public Progress(Plan plan, PrintWriter out) {
         this.plan = plan;
         this.out = out;
-        this.ahead =
-                plan.rounds() * plan.peers().stream().mapToDouble(this::seconds).sum();
+        this.ahead = plan.peers().stream().mapToDouble(this::seconds).sum() * (plan.sameMembers() ? 1 : plan.rounds());
     }
 
     /** What the whole is expected to take. */
@@ -31,7 +30,8 @@ public final class Progress implements Telling {
 
     private double seconds(Peer peer) {
         return AROUND.plus(plan.warmUp())
-                        .plus(plan.step().multipliedBy(plan.stepsOf(peer)))
+                        .plus(plan.step()
+                                .multipliedBy((long) plan.stepsOf(peer) * (plan.sameMembers() ? plan.rounds() : 1)))
                         .plus(plan.rehearsal().multipliedBy(plan.workloads().size()))
                         .toMillis()
                 / 1e3;
@@ -58,7 +58,14 @@ public final class Progress implements Telling {
     public void measured(Measurement measured) {
         say(String.format(
                 Locale.ROOT,
-                "  %-10s %s %,9.0f/s  p50 %.2f ms  p99 %.1f ms%s",
+                "%s  %-10s %s %,9.0f/s  p50 %.2f ms  p99 %.1f ms%s",
+                plan.sameMembers()
+                        ? String.format(
+                                Locale.ROOT,
+                                "round %d, %-13s",
+                                measured.round() + 1,
+                                measured.peer().id())
+                        : "",
                 measured.workload().id(),
                 measured.inFlight() == 0
                         ? "    at a rate   "

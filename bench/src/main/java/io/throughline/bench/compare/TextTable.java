@@ -14,16 +14,16 @@ public final class TextTable {
 
     private static final double KIB = 1024;
 
-    private final Outcome outcome;
+    private final ComparisonResult outcome;
     private final Plan plan;
     private final List<String> lines = new ArrayList<>();
 
-    private TextTable(Outcome outcome) {
+    private TextTable(ComparisonResult outcome) {
         this.outcome = outcome;
         this.plan = outcome.plan();
     }
 
-    public static List<String> lines(Outcome outcome) {
+    public static List<String> lines(ComparisonResult outcome) {
         TextTable table = new TextTable(outcome);
         table.plan.peers().forEach(peer -> table.add("%-13s %s", peer.id(), peer.title()));
         for (Workload workload : table.plan.workloads()) {
@@ -45,7 +45,7 @@ public final class TextTable {
     private void step(Workload workload, int inFlight) {
         add("");
         add(
-                "%s: %s; %s%d shards, %,d bytes, %,d keys, %d rounds of %.0f s",
+                "%s: %s; %s%d shards, %,d bytes, %,d keys, %d rounds of %.1f s",
                 workload.id(),
                 workload.meaning(),
                 workload.open() ? "" : text("%,d in flight, ", inFlight),
@@ -65,6 +65,12 @@ public final class TextTable {
         plan.peers().stream()
                 .filter(peer -> outcome.rounds(peer, workload, inFlight) > 0)
                 .forEach(peer -> lines.add(new Row(peer, workload, inFlight).text()));
+        if (!workload.open()) {
+            outcome.shareOfText(Peer.OBJECTS, workload, inFlight)
+                    .ifPresent(share -> add("Objects under long keys reach %s of the rate of text", brackets(share)));
+            outcome.shareOfText(Peer.TABLE, workload, inFlight)
+                    .ifPresent(share -> add("Rows of ten columns reach %s of the rate of text", brackets(share)));
+        }
         if (workload == Workload.PUT) {
             outcome.shareOfLimit(workload, inFlight)
                     .ifPresent(share -> add("Throughline reaches %s of the smaller limit", brackets(share)));
@@ -81,7 +87,7 @@ public final class TextTable {
                 "%s in %,d of %,d turns: every acknowledged write is on the primaries and the standbys (%,d rows compared).",
                 outcome.proven() ? "Proven" : "NOT PROVEN",
                 proofs.stream().filter(proof -> proof.report().holds()).count(),
-                plan.rounds() * plan.peers().size(),
+                plan.turns(),
                 proofs.stream().mapToLong(proof -> proof.report().rows()).sum());
         for (Proof proof : proofs) {
             String where = where(proof.peer(), proof.round());

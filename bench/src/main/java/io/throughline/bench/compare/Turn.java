@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The steps of one peer in one round, while its members and its load generator run. Once, by one thread. */
+/** The steps of one peer, while its members and its load generator run. For one thread. */
 final class Turn {
 
     private static final int MANY = 256;
@@ -35,7 +35,6 @@ final class Turn {
     /** A little less than they live. */
     private static final Duration REMEMBERED = Duration.ofMillis(4_700);
 
-    private final int round;
     private final Peer peer;
     private final Plan plan;
     private final SharedShards shards;
@@ -45,9 +44,9 @@ final class Turn {
     private final MeterReader meters;
     private final Telling telling;
     private final List<Measurement> measurements = new ArrayList<>();
+    private long lastLoadNanos;
 
     Turn(
-            int round,
             Peer peer,
             Plan plan,
             SharedShards shards,
@@ -56,7 +55,6 @@ final class Turn {
             Metered metered,
             MeterReader meters,
             Telling telling) {
-        this.round = round;
         this.peer = peer;
         this.plan = plan;
         this.shards = shards;
@@ -67,35 +65,24 @@ final class Turn {
         this.telling = telling;
     }
 
-    void run(BooleanSupplier stopped) throws SQLException, IOException, InterruptedException {
-        warmUp();
-        for (Workload workload : plan.workloads()) {
-            if (plan.includes(peer, workload)) {
-                run(workload, stopped);
+    /** Measures a workload once with each number of callers. */
+    void measure(int round, Workload workload, BooleanSupplier stopped)
+            throws SQLException, IOException, InterruptedException {
+        for (int inFlight : plan.callers(workload)) {
+            if (plan.includes(peer, workload) && !stopped.getAsBoolean()) {
+                step(round, workload, inFlight);
             }
         }
     }
 
-    private void run(Workload workload, BooleanSupplier stopped)
-            throws SQLException, IOException, InterruptedException {
-        List<Integer> callers = plan.callers(workload);
-        if (workload != Workload.PUT) {
-            rehearse(workload, callers.get(0), stopped);
-        }
-        for (int inFlight : callers) {
-            if (!stopped.getAsBoolean()) {
-                step(workload, inFlight);
-            }
-        }
-    }
-
-    /** More than once, where a step can't be that long. */
-    private void rehearse(Workload workload, int inFlight, BooleanSupplier stopped)
-            throws SQLException, IOException, InterruptedException {
-        long left = plan.rehearsal().toMillis();
+    /** Runs a workload that the warm-up has not compiled. It does so more than once, where a step can't be that long. */
+    void rehearse(Workload workload, BooleanSupplier stopped) throws SQLException, IOException, InterruptedException {
+        long left = workload == Workload.PUT || !plan.includes(peer, workload)
+                ? 0
+                : plan.rehearsal().toMillis();
         while (left > 0 && !stopped.getAsBoolean()) {
             long millis = prepare(workload, left);
-            load(order(workload, inFlight, millis));
+            load(order(workload, plan.callers(workload).get(0), millis));
             left -= millis;
         }
     }
@@ -109,7 +96,7 @@ final class Turn {
      * With puts, and where more than puts is measured, for half of the time with reads among them; for a third of it with few callers, as
      * what is done for a batch would hardly be compiled otherwise.
      */
-    private void warmUp() {
+    void warmUp() {
         boolean putsOnly = plan.workloads().equals(List.of(Workload.PUT)) || !plan.includes(peer, Workload.MIXED);
         List<Workload> kinds = putsOnly ? List.of(Workload.PUT) : List.of(Workload.MIXED, Workload.PUT);
         long third = plan.warmUp().toMillis() / 3 / kinds.size();
@@ -121,13 +108,15 @@ final class Turn {
 
     private void warmUp(Workload workload, int inFlight, long millis) {
         StepReport report = loader.run(StepOrder.closed(workload, inFlight, millis));
+        lastLoadNanos = System.nanoTime();
         if (report.operations() == 0) {
             throw new CommandFailed(
                     ExitCode.FAILED, "no operation succeeded; the first failed with " + report.firstFailure());
         }
     }
 
-    private void step(Workload workload, int inFlight) throws SQLException, IOException, InterruptedException {
+    private void step(int round, Workload workload, int inFlight)
+            throws SQLException, IOException, InterruptedException {
         long millis = prepare(workload, plan.step().toMillis());
         StepOrder order = order(workload, inFlight, millis);
         Meter before = meters.begin(metered);
@@ -141,7 +130,7 @@ final class Turn {
     /** Returns for how long the step can be run. */
     private long prepare(Workload workload, long millis) throws SQLException, IOException, InterruptedException {
         if (workload.cold()) {
-            TimeUnit.MILLISECONDS.sleep(FORGOTTEN.toMillis());
+            TimeUnit.NANOSECONDS.sleep(lastLoadNanos + FORGOTTEN.toNanos() - System.nanoTime());
         }
         if (workload == Workload.DELETE) {
             shards.addDeletable(peer, values, plan.keys());
@@ -164,6 +153,7 @@ final class Turn {
     /** A shard that stays slow as this fails is reset before the next turn. */
     private StepReport load(StepOrder order) throws SQLException {
         StepReport report = loader.run(order);
+        lastLoadNanos = System.nanoTime();
         if (order.workload() == Workload.PUT_SLOW_SHARD) {
             shards.slow(Duration.ZERO);
         }

@@ -4,88 +4,97 @@ import io.throughline.bench.load.grid.GridUnderLoad;
 import io.throughline.bench.load.grid.LoadingClient;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
+import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.GridClients;
-import io.throughline.cli.folder.GridState;
-import io.throughline.mapstore.GridConfigException;
+import io.throughline.cli.source.GridSource;
+import io.throughline.cli.source.Members;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.member.HealthUrl;
+import io.throughline.member.pages.HealthUrl;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which grid to load; a picocli mixin. The one of --dir, or one that runs elsewhere. */
+/** Which grid to load; a picocli mixin. The one of --dir or --config, or that of --connect. */
 public final class ConnectOptions {
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Option(
             names = "--connect",
             split = ",",
             paramLabel = "HOST:PORT",
-            description = "Members of a grid that was not started by ./grid up. Needs --config")
+            description = "Connect to these members instead of those in the folder. This needs --config, which"
+                    + " may then name just a throughline.yaml.")
     private List<String> connect = List.of();
-
-    @Option(
-            names = "--config",
-            paramLabel = "FILE",
-            description = "Its throughline.yaml, for the shards that the rows are compared on")
-    private @Nullable Path config;
 
     @Option(
             names = "--health",
             split = ",",
             paramLabel = "URL",
             converter = HealthUrl.class,
-            description = "Where its members serve /metrics, for the share of gets from memory")
+            description = "The members' health ports, whose /metrics give the share of gets answered from"
+                    + " memory. Default: ask the members through Hazelcast.")
     private List<URI> health = List.of();
 
     @Option(
             names = "--cluster",
             paramLabel = "NAME",
-            defaultValue = GridClients.CLUSTER,
-            description = "Its cluster-name in hazelcast.yaml. Default: " + GridClients.CLUSTER)
-    private String cluster = GridClients.CLUSTER;
+            description = "The cluster's name. Default: the one in the folder, or else " + GridClients.CLUSTER)
+    private @Nullable String cluster;
 
     @Option(
             names = "--client",
             defaultValue = "plain",
-            description =
-                    "What loads it: ${COMPLETION-CANDIDATES}. plain: two stock clients, one puts and the other gets;"
-                            + " resilient: the resilient map, which goes to the shards where a member is slow. Default: plain")
+            description = "The kind of client: ${COMPLETION-CANDIDATES}. 'plain' uses two standard Hazelcast"
+                    + " clients, one for puts and one for gets. 'resilient' uses the resilient map, which"
+                    + " goes to the shards when a member is slow. Default: ${DEFAULT-VALUE}")
     private LoadingClient client = LoadingClient.PLAIN;
 
     /** @throws CommandFailed if there is no such grid, or its configuration can't be read */
     GridUnderLoad grid() {
-        if (connect.isEmpty()) {
-            GridState state = grid.directory().existingState();
-            List<String> urls = state.members().stream()
-                    .map(GridState.Member::health)
-                    .filter(url -> !url.isEmpty())
-                    .toList();
-            Path file = config == null ? grid.directory().throughlineYaml() : config;
-            return new GridUnderLoad(cluster, state.memberAddresses(), urls, read(file), client);
-        }
-        if (config == null) {
+        Optional<Path> file =
+                grid.config().filter(path -> connect.isEmpty() ? Files.isRegularFile(path) : !Files.isDirectory(path));
+        if (!connect.isEmpty() && grid.config().isEmpty()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "--connect needs --config with the grid's throughline.yaml: without its shards nothing could be"
-                            + " proven.");
+                    "--connect needs --config with the grid's folder or its throughline.yaml: without its shards nothing"
+                            + " could be proven.");
+        }
+        if (!connect.isEmpty() && file.isPresent()) {
+            return connected(GridClients.CLUSTER, RunningGrid.read(file.get()));
+        }
+        GridSource source = file.isPresent() ? grid.sourceWithoutConfig() : grid.source();
+        GridConfig config = RunningGrid.read(file.orElse(source.configFolder().resolve("throughline.yaml")));
+        if (!connect.isEmpty()) {
+            return connected(source.cluster(), config);
         }
         return new GridUnderLoad(
-                cluster, connect, health.stream().map(URI::toString).toList(), read(config), client);
+                Objects.requireNonNullElse(cluster, source.cluster()),
+                source.memberAddresses(),
+                source.adviceWithoutMembers(),
+                source.members(0),
+                health,
+                config,
+                client);
     }
 
-    private static GridConfig read(Path file) {
-        try {
-            return new GridConfigReader().read(file);
-        } catch (GridConfigException e) {
-            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
-        }
+    private GridUnderLoad connected(String usualCluster, GridConfig config) {
+        String name = Objects.requireNonNullElse(cluster, usualCluster);
+        return new GridUnderLoad(
+                name,
+                connect,
+                "Check --connect and --cluster.",
+                Members.ofCluster(name, connect),
+                health,
+                config,
+                client);
     }
 }

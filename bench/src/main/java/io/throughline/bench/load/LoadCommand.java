@@ -1,6 +1,8 @@
 package io.throughline.bench.load;
 
 import io.throughline.bench.load.grid.GridUnderLoad;
+import io.throughline.bench.load.ledger.KeyNames;
+import io.throughline.bench.load.proof.FreeKeys;
 import io.throughline.bench.load.report.JsonReport;
 import io.throughline.bench.load.report.LoadReport;
 import io.throughline.bench.load.report.Progress;
@@ -21,25 +23,28 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "load",
         description = {
-            "Put and get at a given rate, then prove that no acknowledged write is missing.",
+            "Runs puts and gets at a given rate, and verifies that no acknowledged write is lost.",
             "",
-            "Operations fall due at random times, as those of many clients do, and are started then, whatever became of"
-                    + " earlier ones; latency counts from when they were due. Afterwards each acknowledged write is"
-                    + " compared with the rows on every primary and standby, and each get with what was acknowledged"
-                    + " when it began. Ctrl-C ends the load early; the proof follows all the same.",
+            "Operations are scheduled at random times, like those of many independent clients. Each"
+                    + " starts on time, even if earlier ones have not finished, and its latency counts from its"
+                    + " scheduled time. Afterwards, the command compares each acknowledged write with the rows on"
+                    + " every primary and standby. It also checks that no get returned a value older than the last"
+                    + " acknowledged put. Ctrl-C ends the load early, and the checks still run.",
             ""
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./grid load                                       2,500 puts/s and 2,500 gets/s for a minute",
+            "  ./grid load                             2,500 puts/s and 2,500 gets/s for a minute",
             "  ./grid load --rate 500 --duration 10m --hot 100:0.5",
-            "  ./grid load --client resilient                    through the resilient map; stop a member meanwhile",
-            "  ./grid load --find-max                            the highest rate held without a growing backlog",
-            "  ./grid load --connect 10.0.0.5:5701 --config throughline.yaml",
+            "  ./grid load --map orders                load another map, with keys and values of its formats",
+            "  ./grid load --client resilient          use the resilient map; try stopping a member",
+            "  ./grid load --find-max                  find the highest rate without a growing backlog",
+            "  ./grid load --config /etc/throughline   load a grid on servers",
             "",
-            "Exit code 0: proven. 1: an acknowledged write is missing or stale, or a get was. 6: not enough could be compared."
+            "The exit code is 0 if all checks pass, 1 if an acknowledged write is missing or stale or a"
+                    + " get was stale, and 6 if too little could be checked."
         })
 public final class LoadCommand implements GridCommand, Callable<Integer> {
 
@@ -61,12 +66,19 @@ public final class LoadCommand implements GridCommand, Callable<Integer> {
     @Override
     public Integer call() {
         LoadPlan plan = options.plan();
-        GridUnderLoad grid = connect.grid();
+        try (GridUnderLoad grid = connect.grid()) {
+            return load(plan, grid);
+        }
+    }
+
+    private int load(LoadPlan plan, GridUnderLoad grid) {
         GridMapConfig map = options.map(grid.config());
+        KeyNames names = new FreeKeys(grid.config(), map, plan.patience())
+                .among(() -> new KeyNames(newRun(), plan.dataset().keys()));
         Progress progress = new Progress(spec.commandLine().getErr(), Boolean.getBoolean("throughline.terminal"));
         return StopRequest.answeredBy(
                 stop -> {
-                    LoadReport report = new LoadRun(plan, grid, map, newRun(), progress, stop::isMade).run();
+                    LoadReport report = new LoadRun(plan, grid, map, names, progress, stop::isMade).run();
                     print(report);
                     return report.proof().conclusion().exitCode();
                 },

@@ -1,9 +1,9 @@
 package io.throughline.bench.load;
 
+import io.throughline.bench.load.format.ValueForm;
 import io.throughline.bench.load.generator.Dataset;
 import io.throughline.bench.load.generator.HotKeys;
 import io.throughline.bench.load.generator.LoadShape;
-import io.throughline.bench.load.grid.ValueForm;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.cli.CommandFailed;
@@ -23,87 +23,105 @@ public final class LoadOptions {
     private static final int SHORTEST_VALUE = StampedValues.shortest(new KeyNames("xxxxxx", 1));
     private static final double HIGHEST_READ_SHARE = 0.99;
 
-    @Option(names = "--rate", paramLabel = "N", defaultValue = "2500", description = "Puts a second. Default: 2500")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            defaultValue = "2500",
+            description = "Puts per second. Default: ${DEFAULT-VALUE}")
     private double rate;
 
-    @Option(names = "--duration", paramLabel = "TIME", defaultValue = "60s", description = "How long. Default: 60s")
+    @Option(
+            names = "--duration",
+            paramLabel = "TIME",
+            defaultValue = "60s",
+            description = "How long to measure. Default: ${DEFAULT-VALUE}")
     private String duration = "60s";
 
     @Option(
             names = "--warm-up",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "How long to load before measuring, as this JVM and the members' compile what they run often."
-                    + " Its writes and reads are in the proof. Default: 10s")
+            description = "How long to run before measuring, so that the JIT compilers can do their work. These"
+                    + " operations are verified too. Default: ${DEFAULT-VALUE}")
     private String warmUp = "10s";
 
     @Option(
             names = "--read-share",
             paramLabel = "SHARE",
             defaultValue = "0.5",
-            description = "Share of gets among all operations. Default: 0.5, as many gets as puts")
+            description = "The share of gets among all operations. Default: ${DEFAULT-VALUE}")
     private double readShare;
 
     @Option(
             names = "--recent-share",
             paramLabel = "SHARE",
             defaultValue = "0.9",
-            description = "Share of gets that go to one of the last 1,024 keys put; the others go to any key that the"
-                    + " run has put. Default: 0.9")
+            description = "The share of gets that read one of the last 1,024 keys written. The others read any"
+                    + " key that this run has written. Default: ${DEFAULT-VALUE}")
     private double recentShare;
 
-    @Option(names = "--keys", paramLabel = "N", defaultValue = "100000", description = "Keys. Default: 100000")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            defaultValue = "100000",
+            description = "The number of keys. Default: ${DEFAULT-VALUE}")
     private int keys;
 
     @Option(
             names = "--hot",
             paramLabel = "KEYS:SHARE",
-            description = "So many keys get this share of the puts, as 100:0.5. A key takes one put at a time: one that"
-                    + " finds all hot keys busy goes to another. Default: all keys alike")
+            description = "Send a share of the puts to a few hot keys: 100:0.5 sends half of them to 100 keys."
+                    + " Each key takes one put at a time, so a put goes to another key if all hot keys are"
+                    + " busy. Default: no hot keys.")
     private @Nullable String hot;
 
     @Option(
             names = "--value-bytes",
             paramLabel = "SIZE",
             defaultValue = "200",
-            description = "Bytes of each value, as 200 or 16KiB. Default: 200")
+            description = "The size of each value, such as 200 or 16KiB. Default: ${DEFAULT-VALUE}")
     private String valueBytes = "200";
 
-    @Option(names = "--map", paramLabel = "MAP", defaultValue = "kv", description = "The map. Default: kv")
+    @Option(
+            names = "--map",
+            paramLabel = "MAP",
+            defaultValue = "kv",
+            description =
+                    "The name of the map, which may have any key-format and value-format. Default: ${DEFAULT-VALUE}")
     private String map = "kv";
 
     @Option(
             names = "--in-flight",
             paramLabel = "N",
             defaultValue = "2048",
-            description = "At most so many puts, and so many gets, are under way; past it they wait in a backlog."
-                    + " Default: 2048")
+            description = "The maximum number of concurrent puts, and also of concurrent gets. Further"
+                    + " operations wait in a backlog. Default: ${DEFAULT-VALUE}")
     private int inFlight;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "The same seed makes the same load. Default: another each time; it is printed")
+            description = "The seed of the random load, for repeating a run. Default: a new seed, which is printed.")
     private @Nullable Long seed;
 
     @Option(
             names = "--find-max",
-            description = "Search for the highest rate that is held: from --rate on double, then bisect; then run it"
-                    + " for --duration")
+            description = "Find the highest rate that the grid sustains, and then run it for --duration. The"
+                    + " search starts at --rate, doubles it, and then bisects.")
     private boolean findMax;
 
     @Option(
             names = "--search-step",
             paramLabel = "TIME",
             defaultValue = "10s",
-            description = "How long each rate of the search is tried. Default: 10s")
+            description = "How long --find-max tries each rate. Default: ${DEFAULT-VALUE}")
     private String searchStep = "10s";
 
     @Option(
             names = "--patience",
             paramLabel = "TIME",
             defaultValue = "60s",
-            description = "How long the proof waits for nodes that are down or behind. Default: 60s")
+            description = "How long the checks wait for servers that are down or behind. Default: ${DEFAULT-VALUE}")
     private String patience = "60s";
 
     /** @throws CommandFailed if an option is out of its range */
@@ -144,10 +162,13 @@ public final class LoadOptions {
                 .orElseThrow(() -> new CommandFailed(
                         ExitCode.USAGE,
                         "There is no map '" + map + "' in " + config.file() + ", which has "
-                                + config.maps().stream()
+                                + config.tables().stream()
                                         .map(GridMapConfig::name)
                                         .collect(Collectors.joining(", "))
                                 + "."));
+        require(
+                !found.hasUserTable(),
+                "The map '" + map + "' is on a table of yours, into which a load does not write its made-up rows");
         long bytes = ByteCount.parse(valueBytes).bytes();
         int shortest = SHORTEST_VALUE + ValueForm.of(found.valueFormat()).extraBytes();
         require(

@@ -1,12 +1,13 @@
 package io.throughline.bench.load;
 
+import io.throughline.bench.load.format.KeyForm;
+import io.throughline.bench.load.format.ValueForm;
 import io.throughline.bench.load.generator.Load;
 import io.throughline.bench.load.generator.LoadShape;
 import io.throughline.bench.load.generator.ReadChecks;
 import io.throughline.bench.load.grid.GridConnection;
 import io.throughline.bench.load.grid.GridUnderLoad;
 import io.throughline.bench.load.grid.LoadedKeys;
-import io.throughline.bench.load.grid.ValueForm;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.proof.NotProvenException;
@@ -39,20 +40,19 @@ final class LoadRun {
     private long putsBeforeMeasuring;
 
     /**
-     * @param run names the run's keys
      * @param stopped asked again and again; once true, the load ends and the proof follows
      */
     LoadRun(
             LoadPlan plan,
             GridUnderLoad grid,
             GridMapConfig map,
-            String run,
+            KeyNames names,
             Progress progress,
             BooleanSupplier stopped) {
         this.plan = plan;
         this.grid = grid;
         this.map = map;
-        this.names = new KeyNames(run, plan.dataset().keys());
+        this.names = names;
         this.values = new StampedValues(
                 names,
                 plan.dataset().valueBytes() - ValueForm.of(map.valueFormat()).extraBytes());
@@ -61,13 +61,13 @@ final class LoadRun {
     }
 
     LoadReport run() throws InterruptedException {
-        LoadedKeys loaded = new LoadedKeys(grid.healthUrls());
+        LoadedKeys loaded;
         Load load;
         short[] partitions;
         try (GridConnection connection = GridConnection.open(grid)) {
-            load = new Load(
-                    connection.target(map.name(), ValueForm.of(map.valueFormat())), names, values, plan.dataset());
-            partitions = connection.partitions(names);
+            loaded = new LoadedKeys(grid.pages());
+            load = new Load(connection.target(map), names, values, plan.dataset());
+            partitions = connection.partitions(names, KeyForm.of(map.keyFormat()));
             StepRunner runner = new StepRunner(load, loaded, progress, stopped);
             warmUp(runner);
             loaded.sample();
@@ -122,6 +122,7 @@ final class LoadRun {
                 map.name(),
                 plan.dataset(),
                 names.prefix(),
+                KeyForm.of(map.keyFormat()).key(names.name(0)).toString(),
                 plan.warmUp().toNanos() / 1e9,
                 steps.subList(0, last),
                 steps.get(last),

@@ -74,6 +74,40 @@ final class BenchCommandTest {
     }
 
     @Test
+    void text_objects_and_tables_take_turns_on_the_same_members() {
+        assertThat(temp.toFile().setExecutable(true, false)).isTrue();
+
+        int exitCode = bench(
+                "--peers=table-jdbc,throughline,objects,table",
+                "--same-members",
+                "--workloads=put,mixed",
+                "--rounds=2",
+                "--in-flight=16",
+                "--warm-up=300ms",
+                "--seconds=0.2",
+                "--keys=1000",
+                "--shards=1",
+                "--direct-connections=8",
+                "--heap=256m",
+                "--bench-dir=" + temp.resolve("bench"));
+
+        assertThat(exitCode).as(err + out.toString()).isZero();
+        assertThat(err.toString())
+                .containsSubsequence(
+                        "round 1, throughline",
+                        "round 1, objects",
+                        "round 2, throughline",
+                        "round 2, table-jdbc",
+                        "round 2, objects");
+        assertThat(out.toString())
+                .contains(
+                        "Objects under long keys reach",
+                        "Rows of ten columns reach",
+                        "Proven in 4 of 4 turns",
+                        "12,000 rows compared");
+    }
+
+    @Test
     void a_member_that_does_not_start_costs_its_turn_and_not_the_comparison() throws IOException {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 

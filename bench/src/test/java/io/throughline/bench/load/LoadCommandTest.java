@@ -1,18 +1,25 @@
 package io.throughline.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.throughline.bench.load.format.KeyForm;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
+import io.throughline.bench.load.ledger.Verdict;
+import io.throughline.bench.load.proof.FreeKeys;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.LocalGrid;
 import io.throughline.localpostgres.Node;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridConfigReader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -46,7 +53,7 @@ final class LoadCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kv", "documents", "blobs"})
+    @ValueSource(strings = {"kv", "documents", "blobs", "orders", "objects"})
     void every_acknowledged_write_is_on_the_primary_and_both_standbys_of_its_shard(String map) {
         Run run = shortLoad(() -> {}, "--map", map, "--json");
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
@@ -85,9 +92,11 @@ final class LoadCommandTest {
                 .isGreaterThanOrEqualTo(puts.path("p50Millis").doubleValue());
     }
 
-    @Test
-    void the_resilient_map_is_loaded_and_proven_like_a_plain_client() {
-        JsonNode json = shortLoad(() -> {}, "--client", "resilient", "--json").json();
+    @ParameterizedTest
+    @ValueSource(strings = {"kv", "objects"})
+    void the_resilient_map_is_loaded_and_proven_like_a_plain_client(String map) {
+        JsonNode json = shortLoad(() -> {}, "--client", "resilient", "--map", map, "--json")
+                .json();
         assertThat(json.path("load").path("puts").path("succeeded").intValue()).isEqualTo(400);
         assertThat(json.path("proof").path("acknowledgedPuts").intValue()).isEqualTo(400);
     }
@@ -113,6 +122,29 @@ final class LoadCommandTest {
         assertThat(run.out())
                 .contains(deleted + ": an acknowledged write is missing (acknowledged: version ")
                 .contains("1 WRONG", "BROKEN");
+    }
+
+    @Test
+    void an_object_that_was_damaged_behind_its_back_is_found() {
+        Run run = shortLoad(() -> onPrimary(statement -> statement.executeUpdate("""
+                        UPDATE orders.entries SET value = set_byte(value, 6, get_byte(value, 6) # 1)
+                        WHERE key = (SELECT key FROM orders.entries ORDER BY written_at DESC LIMIT 1)""")), "--map", "orders");
+        assertThat(run.exitCode()).as(run.out()).isEqualTo(ExitCode.NO.status());
+        assertThat(run.out()).contains("their keys count up from -", "1 WRONG", Verdict.DAMAGED.meaning());
+    }
+
+    @Test
+    void a_run_does_not_take_integer_keys_that_have_rows() {
+        GridConfig config = new GridConfigReader().read(grid.directory().throughlineYaml());
+        FreeKeys keys = new FreeKeys(config, config.map("blobs").orElseThrow(), Duration.ofMinutes(1));
+        KeyNames used = new KeyNames("used", 1);
+        KeyNames free = new KeyNames("free", 1);
+        onPrimary(
+                statement -> statement.execute("INSERT INTO blobs.entries (key, partition, value, written_at) VALUES ("
+                        + KeyForm.INTEGER.key(used.name(0)) + ", 0, 'x', now()) ON CONFLICT DO NOTHING"));
+
+        assertThat(keys.among(List.of(used, free).iterator()::next)).isEqualTo(free);
+        assertThatThrownBy(() -> keys.among(() -> used)).hasMessageContaining("would overwrite them");
     }
 
     @Test
@@ -197,7 +229,22 @@ final class LoadCommandTest {
         String member = grid.members().get(0).address();
         Run run = shortLoad(() -> {}, "--connect", member, "--config", config.toString());
         assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-        assertThat(run.out()).contains("Gets from memory: not known", "Proven");
+        assertThat(run.out()).contains("Proven").doesNotContain("Gets from memory: not known");
+    }
+
+    @Test
+    void a_folder_with_both_files_names_the_members_and_the_shards() {
+        Run run = Run.load(
+                List.of("--config", grid.directory().config().toString()),
+                () -> {},
+                "--duration",
+                "1s",
+                "--warm-up",
+                "0s",
+                "--rate",
+                "50");
+        assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+        assertThat(run.out()).contains("Proven").doesNotContain("Gets from memory: not known");
     }
 
     private interface Work {

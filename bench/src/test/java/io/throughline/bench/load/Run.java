@@ -22,6 +22,11 @@ record Run(int exitCode, String out, String err) {
 
     /** @param beforeTheProof runs when the load is over and no row has been read yet */
     static Run load(LocalGrid grid, Runnable beforeTheProof, String... options) {
+        return load(List.of("--dir", grid.directory().toString()), beforeTheProof, options);
+    }
+
+    /** @param folder the option that names the grid */
+    static Run load(List<String> folder, Runnable beforeTheProof, String... options) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         CommandLine command = GridMain.commandLine()
@@ -35,9 +40,9 @@ record Run(int exitCode, String out, String err) {
                         }
                     }
                 });
-        List<String> dir = List.of("load", "--dir", grid.directory().toString());
-        int exitCode =
-                command.execute(Stream.concat(dir.stream(), Stream.of(options)).toArray(String[]::new));
+        int exitCode = command.execute(Stream.of(List.of("load"), folder, List.of(options))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
         return new Run(exitCode, out.toString(), err.toString());
     }
 

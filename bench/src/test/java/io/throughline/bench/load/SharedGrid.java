@@ -2,10 +2,13 @@ package io.throughline.bench.load;
 
 import io.throughline.cli.LocalGrid;
 import io.throughline.cli.LocalGridConfig;
+import io.throughline.cli.MemberSite;
 import io.throughline.localpostgres.TemporaryFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -17,13 +20,41 @@ final class SharedGrid implements BeforeAllCallback, ParameterResolver {
 
     private static final Namespace NAMESPACE = Namespace.create(SharedGrid.class);
 
+    /** Each key format and each value format is among these. */
+    private static final String MAPS = """
+            # --- From here on it is yours.
+            undeclared-maps: refuse
+            maps:
+              kv: {value-format: text}
+              documents: {key-format: uuid, value-format: json}
+              blobs: {key-format: integer, value-format: binary}
+              orders: {key-format: long, value-format: any}
+              objects: {key-format: any, value-format: any}
+            """;
+
     /** Ends with the last test. */
     private record Started(LocalGrid grid, Path folder) implements AutoCloseable {
 
         static Started now() {
             Path folder = TemporaryFolder.create("throughline-bench");
-            return new Started(
-                    LocalGrid.start(LocalGridConfig.in(folder.resolve("grid")).withHeap("256m")), folder);
+            LocalGridConfig config = LocalGridConfig.in(folder.resolve("grid")).withHeap("256m");
+            MemberSite withMaps = new MemberSite() {
+                @Override
+                public List<String> addresses(List<Integer> ports) {
+                    write(config.directory().throughlineYaml());
+                    return MemberSite.super.addresses(ports);
+                }
+            };
+            return new Started(LocalGrid.start(config.withSite(withMaps)), folder);
+        }
+
+        private static void write(Path throughlineYaml) {
+            try {
+                Files.createDirectories(throughlineYaml.getParent());
+                Files.writeString(throughlineYaml, MAPS);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override

@@ -49,7 +49,8 @@ final class GridHealth {
         int members = hazelcast.getCluster().getMembers().size();
         Throughline throughline = member.getIfAvailable();
         if (throughline != null && !throughline.hearsMajority()) {
-            return Report.of(false, members, "a majority of members isn't heard, so this one refuses to serve");
+            return Report.of(
+                    false, members, "this member cannot reach a majority of the members, so it refuses to serve");
         }
         return new Report(true, Map.of("members", members));
     }

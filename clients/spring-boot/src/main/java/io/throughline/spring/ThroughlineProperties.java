@@ -1,7 +1,9 @@
 package io.throughline.spring;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -22,8 +24,17 @@ public record ThroughlineProperties(
         @Nullable Path hazelcastFile,
         @DefaultValue Cache cache) {
 
-    /** @param maps Maps of the grid that are caches of the same name for @Cacheable. None leaves the caches to Spring Boot. */
-    public record Cache(@DefaultValue List<String> maps) {}
+    /**
+     * @param maps Maps of the grid that are caches of the same name for @Cacheable. A name may have * as a wildcard. None leaves the
+     *     caches to Spring Boot.
+     * @param timeToLive How long the results of each cache live, by the cache's name. Write a name with * in brackets, as in
+     *     "[prices-*]". The cache's map needs entry-ttl: row. With 0, results do not expire.
+     * @param defaultTimeToLive How long the results of all other caches live. With 0, results do not expire.
+     */
+    public record Cache(
+            @DefaultValue List<String> maps,
+            @DefaultValue Map<String, Duration> timeToLive,
+            @DefaultValue("0") Duration defaultTimeToLive) {}
 
     /** The one that was named, or the one beside throughline.yaml. */
     Path hazelcastSettings() {

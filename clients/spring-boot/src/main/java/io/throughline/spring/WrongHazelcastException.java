@@ -12,10 +12,19 @@ final class WrongHazelcastException extends RuntimeException {
 
     String wayOut() {
         return """
-                Spring Boot has chosen that version. Choose the grid's:
+                Spring Boot's dependency management has chosen that version. Override it in your build.
 
-                    Maven, in pom.xml:             <properties><hazelcast.version>%1$s</hazelcast.version></properties>
-                    Gradle, in build.gradle.kts:   extra["hazelcast.version"] = "%1$s"\
+                Maven, with spring-boot-starter-parent as the parent:
+                    <properties><hazelcast.version>%1$s</hazelcast.version></properties>
+
+                Maven, with spring-boot-dependencies imported as a BOM. The property has no effect there, so add to <dependencyManagement>:
+                    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>%1$s</version></dependency>
+
+                Gradle, with the plugin io.spring.dependency-management (in Groovy, write ext instead of extra):
+                    extra["hazelcast.version"] = "%1$s"
+
+                Gradle, with Boot's BOM as an enforcedPlatform:
+                    configurations.all { resolutionStrategy.force("com.hazelcast:hazelcast:%1$s") }\
                 """.formatted(needed);
     }
 }

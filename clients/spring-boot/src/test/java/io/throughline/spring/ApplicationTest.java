@@ -12,12 +12,15 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -34,7 +37,7 @@ class ApplicationTest {
 
     private final GridOfOne grid = new GridOfOne();
     private final ConfigurableApplicationContext application =
-            grid.run(ClientApplication.class, "--throughline.cache.maps=words,prices");
+            grid.run(ClientApplication.class, "--throughline.cache.maps=words,prices,numbered");
     private final Prices prices = application.getBean(Prices.class);
 
     ApplicationTest() throws IOException {}
@@ -60,6 +63,24 @@ class ApplicationTest {
 
         assertThat(calls()).isOne();
         assertThat(grid.row("words", "tree")).isEqualTo("a tree");
+    }
+
+    @Test
+    void a_map_with_long_keys_takes_any_whole_number_and_nothing_else() {
+        Cache cache =
+                Objects.requireNonNull(application.getBean(CacheManager.class).getCache("numbered"));
+
+        cache.put(7, "seven");
+
+        assertThat(grid.member()
+                        .getBean(HazelcastInstance.class)
+                        .getMap("numbered")
+                        .get(7L))
+                .isEqualTo("seven");
+        assertThat(cache.get(7L, String.class)).isEqualTo("seven");
+        assertThatThrownBy(() -> cache.get("007")).hasMessageContaining("would share its entry with 7");
+        assertThatThrownBy(() -> cache.get("seven"))
+                .hasMessageContaining("cache 'numbered': the key 'seven' is not a whole number");
     }
 
     @Test
@@ -122,7 +143,7 @@ class ApplicationTest {
         assertThatThrownBy(() -> prices.withoutText(Prices.EURO)).hasMessageContaining("key = \"#order.id\"");
         assertThatThrownBy(() -> prices.misspelt("m"))
                 .hasMessageContaining("there is no cache 'price': throughline.cache.maps has words, prices");
-        assertThatThrownBy(prices::forgetAll).hasMessageContaining("can't be cleared as a whole");
+        assertThatThrownBy(prices::forgetAll).hasMessageContaining("Set whole-map-calls: stored");
     }
 
     @Nested
@@ -143,6 +164,20 @@ class ApplicationTest {
     class WithAConfigurerThatDecoratesTheCaches extends CachedResultsContract {
         WithAConfigurerThatDecoratesTheCaches() {
             super(grid, Orders.DecoratingApplication.class);
+        }
+    }
+
+    @Nested
+    class WithObjectsInMapsOfAPattern extends ObjectCachesContract {
+        WithObjectsInMapsOfAPattern() {
+            super(grid);
+        }
+    }
+
+    @Nested
+    class WithTimesToLive extends ExpiringCachesContract {
+        WithTimesToLive() {
+            super(grid);
         }
     }
 

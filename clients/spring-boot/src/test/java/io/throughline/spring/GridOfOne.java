@@ -3,8 +3,8 @@ package io.throughline.spring;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.TemporaryFolder;
-import io.throughline.member.FreePorts;
-import io.throughline.member.HazelcastYaml;
+import io.throughline.localpostgres.internal.PortClaims;
+import io.throughline.member.config.HazelcastYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class GridOfOne implements AutoCloseable {
     @EnableAutoConfiguration
     static class MemberApplication {}
 
-    private static final int PORT = FreePorts.take(1).get(0);
+    private static final int PORT = PortClaims.untilExit(1).get(0);
 
     private final Path folder = TemporaryFolder.create("throughline-spring-");
     private final LocalShards shards;
@@ -43,7 +43,10 @@ final class GridOfOne implements AutoCloseable {
                 undeclared-maps: refuse
                 maps:
                   words: {value-format: text}
+                  numbered: {key-format: long, value-format: text}
                   prices: {value-format: json}
+                  "codes-*": {value-format: json, entry-ttl: row, whole-map-calls: stored, schema: codes}
+                  "trips-*": {key-format: any, value-format: any}
                 """.formatted(
                         shards.secrets().application(),
                         shards.secrets().owner(),
@@ -74,10 +77,14 @@ final class GridOfOne implements AutoCloseable {
 
     /** The row's value as text; "no row" where there is none. */
     String row(String map, String key) throws SQLException {
+        return one("SELECT value::text FROM " + map + ".entries WHERE key = ?", key);
+    }
+
+    /** Returns the first column of the first row as text; "no row" where there is none. */
+    String one(String sql, String parameter) throws SQLException {
         try (Connection connection = shards.connect(shards.shard("shard-1").primary());
-                PreparedStatement query =
-                        connection.prepareStatement("SELECT value::text FROM " + map + ".entries WHERE key = ?")) {
-            query.setString(1, key);
+                PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setString(1, parameter);
             try (ResultSet rows = query.executeQuery()) {
                 return rows.next() ? String.valueOf(rows.getString(1)) : "no row";
             }

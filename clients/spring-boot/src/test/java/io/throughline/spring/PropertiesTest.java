@@ -21,6 +21,11 @@ class PropertiesTest {
                         assertThat(property.path("description").asText()).isNotEmpty())
                 .extracting(property -> property.path("name").asText())
                 .containsExactly(
-                        "throughline.cache.maps", "throughline.file", "throughline.hazelcast-file", "throughline.mode");
+                        "throughline.cache.default-time-to-live",
+                        "throughline.cache.maps",
+                        "throughline.cache.time-to-live",
+                        "throughline.file",
+                        "throughline.hazelcast-file",
+                        "throughline.mode");
     }
 }

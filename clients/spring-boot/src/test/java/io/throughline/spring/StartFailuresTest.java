@@ -78,7 +78,8 @@ class StartFailuresTest {
     void a_hazelcast_that_spring_boot_has_chosen() {
         assertThat(failure(HasAnotherHazelcast.class, "client"))
                 .contains("Description: Hazelcast 5.5.0 is on the class path, and the grid needs 5.7.")
-                .contains("<hazelcast.version>5.7.0</hazelcast.version>", "extra[\"hazelcast.version\"] = \"5.7.0\"");
+                .contains("<hazelcast.version>5.7.0</hazelcast.version>", "extra[\"hazelcast.version\"] = \"5.7.0\"")
+                .contains("<dependencyManagement>", "<artifactId>hazelcast</artifactId><version>5.7.0</version>");
     }
 
     @Test

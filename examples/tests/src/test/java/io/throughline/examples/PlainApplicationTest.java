@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.throughline.examples.plain.PlainApplication;
-import io.throughline.member.JavaCommand;
-import io.throughline.member.JvmFlags;
+import io.throughline.localmembers.JavaCommand;
+import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
 import java.io.UncheckedIOException;

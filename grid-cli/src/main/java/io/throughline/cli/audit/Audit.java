@@ -2,16 +2,20 @@ package io.throughline.cli.audit;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.RunningGrid;
+import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -46,8 +50,9 @@ public final class Audit {
 
     private final RunningGrid grid;
     private final Options options;
+    private final Table table;
     private final MemberEntries members;
-    private final RowQueries queries;
+    private final Table.Audit queries;
     private final int[] partitions;
     private final AuditProgress progress;
     private final Map<ShardNodes, Set<String>> suspects = new LinkedHashMap<>();
@@ -56,8 +61,9 @@ public final class Audit {
         int count = grid.config().partitions();
         this.grid = grid;
         this.options = options;
-        this.members = new MemberEntries(client, map.name(), count, options.withValues());
-        this.queries = new RowQueries(map, options.partitions(), options.withValues());
+        this.table = Table.of(map);
+        this.members = new MemberEntries(client, table, count, options.withValues());
+        this.queries = table.audit(options.partitions(), options.withValues(), members::partitionOf);
         this.partitions = IntStream.range(0, count)
                 .filter(partition ->
                         options.partitions().isEmpty() || options.partitions().contains(partition))
@@ -68,18 +74,27 @@ public final class Audit {
     /** @throws io.throughline.cli.CommandFailed if the members, or all shards, can't be read */
     public AuditResult run() throws InterruptedException {
         long begun = System.nanoTime();
-        try (AuditedShards shards = new AuditedShards(grid, options.patience())) {
+        try (AuditedShards shards = new AuditedShards(grid, table.map(), options.patience())) {
             shards.all().forEach(shard -> suspects.put(shard, new LinkedHashSet<>()));
             compareMemory(shards);
             compareRows(shards);
-            SecondLooks.Outcome outcome = lookAgain(shards);
-            Findings findings = new Findings(members::evict, options.repair());
+            SecondLooks.Verdicts outcome = lookAgain(shards);
+            Set<String> unawaited = suspects.keySet().stream()
+                    .flatMap(shard -> shard.unawaited().stream())
+                    .collect(Collectors.toSet());
+            Findings findings = new Findings(members::evict, options.repair(), unawaited);
+            List<Difference> differences = new ArrayList<>(findings.different(outcome));
+            if (table.config().isSerialized()) {
+                differences.addAll(new ValuesPass(
+                                table, new StoredSchemas(grid.config()), members::partitionOf, options.partitions())
+                        .run(shards));
+            }
             return new AuditResult(
                     partitions.length,
                     progress.entries(),
                     progress.rows(),
                     outcome.passing(),
-                    findings.different(outcome),
+                    differences,
                     findings.undecided(outcome),
                     shards.leftOut(),
                     Duration.ofNanos(System.nanoTime() - begun));
@@ -104,8 +119,8 @@ public final class Audit {
     }
 
     private void compareRows(AuditedShards shards) throws InterruptedException {
-        new RowsPass(shards, queries, progress)
-                .suspects(shard -> new RowsWalk(shard, queries, shards.owners(), members::partitionOf, MOST_SUSPECTS))
+        new RowsPass(shards, table, progress)
+                .suspects(shard -> new RowsWalk(shard, queries, shards::ownerOf, members::partitionOf, MOST_SUSPECTS))
                 .forEach((shard, keys) -> add(shards, shard, keys));
     }
 
@@ -118,7 +133,7 @@ public final class Audit {
         }
     }
 
-    private SecondLooks.Outcome lookAgain(AuditedShards shards) throws InterruptedException {
+    private SecondLooks.Verdicts lookAgain(AuditedShards shards) throws InterruptedException {
         Duration grace = options.timeToLive().plus(MARGIN);
         Map<ShardNodes, List<Suspect>> toLookAt = new LinkedHashMap<>();
         suspects.forEach((shard, keys) -> toLookAt.put(

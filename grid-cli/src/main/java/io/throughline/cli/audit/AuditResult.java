@@ -1,6 +1,8 @@
 package io.throughline.cli.audit;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,6 +30,21 @@ public record AuditResult(
         differences = List.copyOf(differences);
         undecided = List.copyOf(undecided);
         notCompared = Map.copyOf(notCompared);
+    }
+
+    /** Adds up the results of several maps, of which the same partitions were audited. */
+    public static AuditResult sum(Collection<AuditResult> maps) {
+        Map<String, String> notCompared = new HashMap<>();
+        maps.forEach(map -> map.notCompared.forEach(notCompared::putIfAbsent));
+        return new AuditResult(
+                maps.stream().mapToInt(AuditResult::partitions).max().orElse(0),
+                maps.stream().mapToLong(AuditResult::entries).sum(),
+                maps.stream().mapToLong(AuditResult::rows).sum(),
+                maps.stream().mapToLong(AuditResult::passing).sum(),
+                maps.stream().flatMap(map -> map.differences.stream()).toList(),
+                maps.stream().flatMap(map -> map.undecided.stream()).toList(),
+                notCompared,
+                maps.stream().map(AuditResult::took).reduce(Duration.ZERO, Duration::plus));
     }
 
     /** Everything was compared, and nothing differs. */

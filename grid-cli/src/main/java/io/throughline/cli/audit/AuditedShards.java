@@ -3,11 +3,11 @@ package io.throughline.cli.audit;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
-import io.throughline.cli.folder.GridState;
 import io.throughline.cli.shards.NodeConnections;
+import io.throughline.cli.shards.ServerErrors;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.routing.Routes;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,42 +20,35 @@ final class AuditedShards implements AutoCloseable {
 
     private final Map<String, ShardNodes> nodes = new LinkedHashMap<>();
     private final Map<String, String> leftOut = new LinkedHashMap<>();
-    private final Map<Integer, String> owners;
+    private final String map;
+    private final Routes routes;
 
     /** @throws CommandFailed if no shard tells whose the partitions are */
-    AuditedShards(RunningGrid grid, Duration patience) {
+    AuditedShards(RunningGrid grid, String map, Duration patience) {
         GridConfig config = grid.config();
-        for (ShardConfig shard : config.shards()) {
+        for (ShardConfig shard : config.shardsOf(grid.map(map))) {
             nodes.put(
                     shard.name(),
                     new ShardNodes(
                             NodeConnections.of(config),
                             shard,
-                            host -> name(grid.state(), shard.name(), host),
+                            host -> grid.source().node(shard.name(), host).name(),
                             patience));
         }
-        this.owners = readOwners();
+        this.map = map;
+        this.routes = readRoutes(config);
     }
 
-    private static String name(GridState state, String shard, HostAndPort host) {
-        return state.shards().stream()
-                .flatMap(known -> known.nodes().stream())
-                .filter(node -> node.address().equals(host.toString()))
-                .map(GridState.Node::name)
-                .findFirst()
-                .orElse(shard + "/" + host);
-    }
-
-    private Map<Integer, String> readOwners() {
-        Map<Integer, String> read = Map.of();
+    private Routes readRoutes(GridConfig config) {
+        Routes read = null;
         for (ShardNodes shard : List.copyOf(nodes.values())) {
             try {
-                read = shard.onPrimary(RowQueries::owners);
+                read = shard.onPrimary(primary -> Routes.read(primary, config));
             } catch (SQLException e) {
                 leaveOut(shard, e);
             }
         }
-        if (read.isEmpty()) {
+        if (read == null) {
             throw new CommandFailed(
                     ExitCode.FAILED, "No shard can be read: " + leftOut + ". './grid status' shows what runs.");
         }
@@ -64,9 +57,7 @@ final class AuditedShards implements AutoCloseable {
 
     /** From now on. */
     void leaveOut(ShardNodes shard, SQLException reason) {
-        leftOut.put(
-                shard.shard(),
-                String.valueOf(reason.getMessage()).lines().findFirst().orElse("no answer"));
+        leftOut.put(shard.shard(), ServerErrors.explain(reason));
         nodes.remove(shard.shard());
         shard.close();
     }
@@ -76,9 +67,9 @@ final class AuditedShards implements AutoCloseable {
         leftOut.put(shard.shard(), reason);
     }
 
-    /** Which shard owns each partition. */
-    Map<Integer, String> owners() {
-        return owners;
+    /** Returns the name of the shard that has the audited map's partition. */
+    String ownerOf(int partition) {
+        return routes.shardOf(map, partition);
     }
 
     List<ShardNodes> all() {
@@ -87,7 +78,7 @@ final class AuditedShards implements AutoCloseable {
 
     /** Empty where it is left out. */
     Optional<ShardNodes> owner(int partition) {
-        return Optional.ofNullable(nodes.get(owners.getOrDefault(partition, "")));
+        return Optional.ofNullable(nodes.get(ownerOf(partition)));
     }
 
     /** Shards and nodes, by their names. */

@@ -4,12 +4,14 @@ import io.throughline.cli.audit.SecondLooks.Seen;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells what was found, and what to do about it. */
@@ -22,28 +24,46 @@ final class Findings {
 
     private final Predicate<String> evict;
     private final boolean repair;
+    private final Set<String> unawaited;
 
     /**
      * @param evict throws a key's entry out of the members' memory
      * @param repair whether to do it
+     * @param unawaited the standbys whose replay could not be waited for
      */
-    Findings(Predicate<String> evict, boolean repair) {
+    Findings(Predicate<String> evict, boolean repair, Set<String> unawaited) {
         this.evict = evict;
         this.repair = repair;
+        this.unawaited = unawaited;
     }
 
     /** Real ones. What is repaired is so after this. */
-    List<Difference> different(SecondLooks.Outcome outcome) {
-        List<Seen> seen = Stream.concat(outcome.different().stream(), outcome.undecided().stream())
-                .toList();
-        return all(seen, Suspect::lasting, this::advice);
+    List<Difference> different(SecondLooks.Verdicts outcome) {
+        return all(seen(outcome), suspect -> lasting(suspect, false), this::advice);
     }
 
-    List<Difference> undecided(SecondLooks.Outcome outcome) {
-        return all(
+    List<Difference> undecided(SecondLooks.Verdicts outcome) {
+        List<Difference> changing = all(
                 outcome.undecided(),
                 Suspect::open,
                 (aspect, one) -> "it changed at every look, or is under way: audit again");
+        List<Difference> perhapsLate = all(
+                seen(outcome),
+                suspect -> lasting(suspect, true),
+                (aspect, one) -> aspect.node()
+                        + " does not tell how far it has replayed, so it may only be behind: audit again");
+        return Stream.concat(changing.stream(), perhapsLate.stream()).toList();
+    }
+
+    private static List<Seen> seen(SecondLooks.Verdicts outcome) {
+        return Stream.concat(outcome.different().stream(), outcome.undecided().stream())
+                .toList();
+    }
+
+    private Set<Aspect> lasting(Suspect suspect, boolean onUnawaited) {
+        return suspect.lasting().stream()
+                .filter(aspect -> unawaited.contains(aspect.node()) == onUnawaited)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private interface Advice {

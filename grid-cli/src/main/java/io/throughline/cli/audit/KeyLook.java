@@ -1,6 +1,8 @@
 package io.throughline.cli.audit;
 
 import io.throughline.cli.audit.Aspect.Kind;
+import io.throughline.mapstore.table.AuditedRow;
+import io.throughline.mapstore.table.HeldValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -35,7 +37,7 @@ record KeyLook(
         if (after.present() && after.partition() != partition) {
             found.put(Aspect.of(Kind.PARTITION), (long) after.partition());
         }
-        if (owned && memory.present() && !memory.sameAs(before.value()) && !memory.sameAs(after.value())) {
+        if (owned && memory.present() && !memory.sameAs(before.entry()) && !memory.sameAs(after.entry())) {
             found.put(Aspect.of(Kind.MEMORY), after.signature());
         }
         standbys.forEach((node, row) -> {

@@ -9,9 +9,17 @@ import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.PlainObjects;
+import io.throughline.mapstore.table.HeldValue;
+import io.throughline.mapstore.table.Table;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What the members hold, a partition at a time, as its owner has it; a client can't reach backups. A query looks at memory
@@ -23,13 +31,19 @@ final class MemberEntries {
 
     private static final String KEY = "__key";
 
+    private final Table table;
     private final IMap<Object, Object> map;
+    private final RawEntries entries;
+    private final Serialization serialization;
     private final PartitionService partitions;
     private final boolean withBeginning;
     private final Map<Integer, String> keyOfPartition;
 
-    MemberEntries(HazelcastInstance client, String map, int partitionCount, boolean withBeginning) {
-        this.map = client.getMap(map);
+    MemberEntries(HazelcastInstance client, Table table, int partitionCount, boolean withBeginning) {
+        this.table = table;
+        this.map = client.getMap(table.map());
+        this.entries = new RawEntries(client, map);
+        this.serialization = Serialization.of(client);
         this.partitions = client.getPartitionService();
         this.withBeginning = withBeginning;
         this.keyOfPartition = keys(partitionCount);
@@ -40,14 +54,31 @@ final class MemberEntries {
         Map<Integer, String> keys = new LinkedHashMap<>();
         for (int number = 0; keys.size() < partitionCount; number++) {
             String key = String.valueOf(number);
-            keys.putIfAbsent(partitionOf(key), key);
+            keys.putIfAbsent(partitions.getPartition(key).getPartitionId(), key);
         }
         return keys;
     }
 
+    /** {@code putTransient} can leave a key of any type in memory. It has no row, and is treated as its text. */
+    private Object parse(String key) {
+        return Serialization.forHazelcast(
+                table.keyType().find(key).map(Key::toObject).orElse(key));
+    }
+
+    /** Gives the object as the map's format has it. Objects of other classes stay serialized. */
+    private static Object inFormat(boolean serialized, Serialized object) {
+        return serialized ? object : PlainObjects.deserialize(object).orElse(object);
+    }
+
+    private Object valueOf(Serialized value) {
+        return table.config().hasRecords() && value.compactSchema().isPresent()
+                ? serialization.deserialize(value)
+                : inFormat(table.valueType().isSerialized(), value);
+    }
+
     /** By Hazelcast's own hash. */
     int partitionOf(String key) {
-        return partitions.getPartition(key).getPartitionId();
+        return partitions.getPartition(parse(key)).getPartitionId();
     }
 
     /** @throws CommandFailed if the members can't tell */
@@ -57,15 +88,23 @@ final class MemberEntries {
 
     /** Of these keys, which are all in the partition; those that aren't in memory are left out. */
     Map<String, HeldValue> of(int partition, Collection<String> keys) {
-        return query(partition, Predicates.in(KEY, keys.toArray(String[]::new)));
+        if (table.keyType().isSerialized()) {
+            // A predicate on the key would make the member deserialize it.
+            Map<String, HeldValue> held = of(partition);
+            held.keySet().retainAll(Set.copyOf(keys));
+            return held;
+        }
+        return query(
+                partition, Predicates.in(KEY, keys.stream().map(this::parse).toArray(Comparable<?>[]::new)));
     }
 
     private Map<String, HeldValue> query(int partition, Predicate<Object, Object> which) {
         Map<String, HeldValue> held = new LinkedHashMap<>();
         try {
-            map.entrySet(Predicates.partitionPredicate(keyOfPartition.getOrDefault(partition, ""), which))
-                    .forEach(entry ->
-                            held.put(entry.getKey().toString(), HeldValue.of(entry.getValue(), withBeginning)));
+            entries.matching(Predicates.partitionPredicate(keyOfPartition.getOrDefault(partition, ""), which))
+                    .forEach(entry -> held.put(
+                            table.keyType().print(inFormat(table.keyType().isSerialized(), entry.getKey())),
+                            HeldValue.of(valueOf(entry.getValue()), withBeginning)));
         } catch (HazelcastException | HazelcastClientNotActiveException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,
@@ -78,6 +117,6 @@ final class MemberEntries {
 
     /** Whether there was an entry to throw out. */
     boolean evict(String key) {
-        return map.evict(key);
+        return map.evict(parse(key));
     }
 }

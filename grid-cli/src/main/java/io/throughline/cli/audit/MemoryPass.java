@@ -1,5 +1,8 @@
 package io.throughline.cli.audit;
 
+import io.throughline.mapstore.table.AuditedRow;
+import io.throughline.mapstore.table.HeldValue;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -9,10 +12,10 @@ import java.util.Set;
 final class MemoryPass {
 
     private final MemberEntries members;
-    private final RowQueries queries;
+    private final Table.Audit queries;
     private final AuditProgress progress;
 
-    MemoryPass(MemberEntries members, RowQueries queries, AuditProgress progress) {
+    MemoryPass(MemberEntries members, Table.Audit queries, AuditProgress progress) {
         this.members = members;
         this.queries = queries;
         this.progress = progress;
@@ -26,7 +29,7 @@ final class MemoryPass {
             Map<String, AuditedRow> rows = owner.onPrimary(primary -> queries.rows(primary, held.keySet()));
             held.forEach((key, value) -> {
                 if (!value.sameAs(
-                        rows.getOrDefault(key, AuditedRow.missing(key)).value())) {
+                        rows.getOrDefault(key, AuditedRow.missing(key)).entry())) {
                     suspects.add(key);
                 }
             });

@@ -1,5 +1,6 @@
 package io.throughline.cli.audit;
 
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,12 +19,12 @@ final class RowsPass {
     private static final long SHOW_MILLIS = 100;
 
     private final AuditedShards shards;
-    private final RowQueries queries;
+    private final Table table;
     private final AuditProgress progress;
 
-    RowsPass(AuditedShards shards, RowQueries queries, AuditProgress progress) {
+    RowsPass(AuditedShards shards, Table table, AuditProgress progress) {
         this.shards = shards;
-        this.queries = queries;
+        this.table = table;
         this.progress = progress;
     }
 
@@ -35,7 +36,7 @@ final class RowsPass {
             for (ShardNodes shard : shards.all()) {
                 RowsWalk walk = walks.apply(shard);
                 running.put(shard, threads.submit(() -> {
-                    progress.expectRows(shard.onPrimary(queries::estimate));
+                    progress.expectRows(shard.onPrimary(table::estimatedRows));
                     return walk.run(progress::rowsDone);
                 }));
             }

@@ -1,12 +1,16 @@
 package io.throughline.cli.audit;
 
 import io.throughline.cli.shards.ReplicationPosition;
+import io.throughline.mapstore.table.AuditedRow;
+import io.throughline.mapstore.table.RowsSum;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.ToIntFunction;
 
@@ -21,8 +25,8 @@ final class RowsWalk {
     static final int PAGE = 2_000;
 
     private final ShardNodes nodes;
-    private final RowQueries queries;
-    private final Map<Integer, String> owners;
+    private final Table.Audit queries;
+    private final IntFunction<String> owners;
     private final ToIntFunction<String> partitionOf;
     private final int limit;
     private final Set<String> suspects = new LinkedHashSet<>();
@@ -33,8 +37,8 @@ final class RowsWalk {
      */
     RowsWalk(
             ShardNodes nodes,
-            RowQueries queries,
-            Map<Integer, String> owners,
+            Table.Audit queries,
+            IntFunction<String> owners,
             ToIntFunction<String> partitionOf,
             int limit) {
         this.nodes = nodes;
@@ -46,14 +50,14 @@ final class RowsWalk {
 
     /** @param progress told how many rows each page had */
     Set<String> run(LongConsumer progress) throws SQLException {
-        String after = "";
+        String after = null;
         while (suspects.size() < limit && !Thread.currentThread().isInterrupted()) {
             String from = after;
             List<AuditedRow> rows = nodes.onPrimary(primary -> queries.page(primary, from, PAGE));
             boolean last = rows.size() < PAGE;
-            String to = last ? "" : rows.get(rows.size() - 1).key();
+            String to = last ? null : rows.get(rows.size() - 1).key();
             rows.stream().filter(this::misplaced).map(AuditedRow::key).forEach(suspects::add);
-            compare(rows, new RowRange(from, to));
+            compare(rows, new Table.Range(from, to));
             progress.accept(rows.size());
             if (last) {
                 break;
@@ -65,10 +69,10 @@ final class RowsWalk {
 
     private boolean misplaced(AuditedRow row) {
         int partition = partitionOf.applyAsInt(row.key());
-        return row.partition() != partition || !nodes.shard().equals(owners.get(partition));
+        return row.partition() != partition || !nodes.shard().equals(owners.apply(partition));
     }
 
-    private void compare(List<AuditedRow> rows, RowRange range) throws SQLException {
+    private void compare(List<AuditedRow> rows, Table.Range range) throws SQLException {
         RowsSum sum = RowsSum.of(rows);
         ReplicationPosition position = nodes.position();
         nodes.onStandbys(

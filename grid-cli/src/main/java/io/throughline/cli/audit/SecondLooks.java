@@ -2,6 +2,9 @@ package io.throughline.cli.audit;
 
 import io.throughline.cli.audit.Suspect.Verdict;
 import io.throughline.cli.shards.ReplicationPosition;
+import io.throughline.mapstore.table.AuditedRow;
+import io.throughline.mapstore.table.HeldValue;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,10 +31,10 @@ final class SecondLooks {
      *
      * @param undecided differ in something that could not be told; in something else they may really differ
      */
-    record Outcome(List<Seen> different, List<Seen> undecided, long passing) {}
+    record Verdicts(List<Seen> different, List<Seen> undecided, long passing) {}
 
     private final MemberEntries members;
-    private final RowQueries queries;
+    private final Table.Audit queries;
     private final AuditedShards shards;
     private final Duration grace;
     private final AuditProgress progress;
@@ -41,7 +44,7 @@ final class SecondLooks {
 
     /** @param grace for which a member may lag behind its row */
     SecondLooks(
-            MemberEntries members, RowQueries queries, AuditedShards shards, Duration grace, AuditProgress progress) {
+            MemberEntries members, Table.Audit queries, AuditedShards shards, Duration grace, AuditProgress progress) {
         this.members = members;
         this.queries = queries;
         this.shards = shards;
@@ -50,7 +53,7 @@ final class SecondLooks {
     }
 
     /** @param suspects by the shard in which their rows are looked at */
-    Outcome run(Map<ShardNodes, List<Suspect>> suspects) throws InterruptedException {
+    Verdicts run(Map<ShardNodes, List<Suspect>> suspects) throws InterruptedException {
         Map<ShardNodes, List<Suspect>> waiting = new LinkedHashMap<>(suspects);
         long begun = System.nanoTime();
         while (true) {
@@ -60,7 +63,7 @@ final class SecondLooks {
             }
             Duration elapsed = Duration.ofNanos(System.nanoTime() - begun);
             if (open.isEmpty() || elapsed.compareTo(grace.multipliedBy(GRACES)) > 0) {
-                return new Outcome(different, List.copyOf(open), passing);
+                return new Verdicts(different, List.copyOf(open), passing);
             }
             progress.showSecondLook(open.size(), elapsed, grace);
             Thread.sleep(grace.toMillis() / ROUNDS_A_GRACE);
@@ -114,7 +117,7 @@ final class SecondLooks {
             looks.put(
                     key,
                     new KeyLook(
-                            nodes.shard().equals(shards.owners().get(partition)),
+                            nodes.shard().equals(shards.ownerOf(partition)),
                             partition,
                             memory.getOrDefault(key, HeldValue.NONE),
                             before.getOrDefault(key, AuditedRow.missing(key)),

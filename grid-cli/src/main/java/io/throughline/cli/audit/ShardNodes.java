@@ -4,14 +4,18 @@ import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.shards.NodeStatements;
 import io.throughline.cli.shards.ReplicationPosition;
+import io.throughline.cli.shards.ServerErrors;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +43,7 @@ final class ShardNodes implements AutoCloseable {
     private final Duration patience;
     private final Map<HostAndPort, Connection> standbys = new LinkedHashMap<>();
     private final Map<String, String> leftOut = new LinkedHashMap<>();
+    private final Set<String> unawaited = new HashSet<>();
     private @Nullable Connection primary;
 
     /** @param patience for each standby */
@@ -66,7 +71,9 @@ final class ShardNodes implements AutoCloseable {
                 return query.ask(primary());
             } catch (SQLException e) {
                 close();
-                if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+                if (ServerErrors.isLasting(e)
+                        || System.nanoTime() - deadline > 0
+                        || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
             }
@@ -110,13 +117,13 @@ final class ShardNodes implements AutoCloseable {
                 if (NodeStatements.role(connection) == Role.PRIMARY) {
                     return Optional.empty();
                 }
-                Optional<String> missing = position.missingOn(connection);
+                Optional<String> missing = missing(position, connection, name);
                 if (missing.isEmpty()) {
                     return Optional.of(query.ask(connection));
                 }
                 reason = "behind: " + missing.get();
             } catch (SQLException e) {
-                reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("no answer");
+                reason = ServerErrors.explain(e);
                 pause = RECONNECT_NANOS;
                 forget(host);
             }
@@ -126,6 +133,22 @@ final class ShardNodes implements AutoCloseable {
             }
             LockSupport.parkNanos(pause);
         }
+    }
+
+    /** A standby whose replay can't be seen is asked at once. If its rows agree, that is as good as with any other. */
+    private Optional<String> missing(ReplicationPosition position, Connection standby, String name)
+            throws SQLException {
+        try {
+            return position.missingOn(standby);
+        } catch (SQLFeatureNotSupportedException e) {
+            unawaited.add(name);
+            return Optional.empty();
+        }
+    }
+
+    /** The names of the standbys that were asked without waiting for their replay. A row that differs there may only be late. */
+    Set<String> unawaited() {
+        return unawaited;
     }
 
     private Connection standby(HostAndPort host) throws SQLException {

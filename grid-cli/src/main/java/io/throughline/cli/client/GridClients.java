@@ -6,10 +6,9 @@ import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.folder.GridState;
 import java.util.List;
 
-/** Hazelcast clients of a grid on this machine. Stateless. */
+/** Hazelcast clients of a grid. Stateless. */
 public final class GridClients {
 
     /** As in the config/hazelcast.yaml that this project ships. */
@@ -49,15 +48,18 @@ public final class GridClients {
         return config;
     }
 
-    /** @throws CommandFailed if no member answers */
-    public static HazelcastInstance connect(ClientConfig config, GridState state) {
+    /**
+     * @param advice what to do if no member answers
+     * @throws CommandFailed if none does
+     */
+    public static HazelcastInstance connect(ClientConfig config, String advice) {
         try {
             return HazelcastClient.newHazelcastClient(config);
         } catch (IllegalStateException e) {
             throw new CommandFailed(
                     ExitCode.NOT_RUNNING,
-                    "No member answers at " + String.join(", ", state.memberAddresses())
-                            + ". './grid status' shows what runs, './grid up' starts it.",
+                    "No member of the cluster '" + config.getClusterName() + "' answers at "
+                            + String.join(", ", config.getNetworkConfig().getAddresses()) + ". " + advice,
                     e);
         }
     }

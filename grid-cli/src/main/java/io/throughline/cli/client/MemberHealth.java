@@ -1,12 +1,8 @@
 package io.throughline.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.throughline.cli.folder.GridState;
+import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.util.List;
 
 /**
@@ -14,44 +10,52 @@ import java.util.List;
  *
  * @param serves whether it takes writes of the shards that are well: it has joined, and hears a majority
  * @param strangers why what others of its cluster acknowledge is on no shard, else empty
- * @param reason why it isn't ready, else empty
+ * @param reason why it isn't ready, or why its health can't be seen; else empty
  * @param undeclaredMaps that it has in memory, and that no shard has
+ * @param writableShards the shards that it can write to
  */
 public record MemberHealth(
-        boolean ready, boolean serves, String strangers, String reason, List<String> undeclaredMaps) {
-
-    private static final int ANSWER_MILLIS = 2_000;
+        boolean ready,
+        boolean serves,
+        String strangers,
+        String reason,
+        List<String> undeclaredMaps,
+        List<String> writableShards) {
 
     public static MemberHealth notReady(String reason) {
-        return new MemberHealth(false, false, "", reason, List.of());
+        return new MemberHealth(false, false, "", reason, List.of(), List.of());
     }
 
-    public static MemberHealth of(GridState.Member member) {
-        if (member.health().isEmpty()) {
-            return notReady(member.pid() == 0 ? "it does not run" : "it is starting");
-        }
+    public static MemberHealth of(MemberPages member) {
         try {
-            HttpURLConnection connection = (HttpURLConnection)
-                    URI.create(member.health()).resolve("/health/ready").toURL().openConnection();
-            connection.setConnectTimeout(ANSWER_MILLIS);
-            connection.setReadTimeout(ANSWER_MILLIS);
-            boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            try (InputStream body = ready ? connection.getInputStream() : connection.getErrorStream()) {
-                JsonNode answer = new ObjectMapper().readTree(body);
-                return new MemberHealth(
-                        ready,
-                        check(answer, "joined").isEmpty()
-                                && check(answer, "majority").isEmpty(),
-                        check(answer, "strangers"),
-                        ready ? "" : answer.path("reason").asText("it gives no reason"),
-                        answer.findPath("undeclared")
-                                .valueStream()
-                                .map(JsonNode::asText)
-                                .toList());
-            }
+            JsonNode answer = member.json(MemberPages.READINESS);
+            boolean ready = answer.path("ready").asBoolean();
+            return new MemberHealth(
+                    ready,
+                    check(answer, "joined").isEmpty()
+                            && check(answer, "majority").isEmpty(),
+                    check(answer, "strangers"),
+                    ready ? "" : answer.path("reason").asText("it gives no reason"),
+                    answer.findPath("undeclared")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .toList(),
+                    answer.path("checks")
+                            .valueStream()
+                            .filter(check -> check.path("details").has("primary")
+                                    && check.path("ok").asBoolean())
+                            .map(check -> check.path("name").asText())
+                            .toList());
+        } catch (MemberPages.NotOffered e) {
+            return new MemberHealth(true, true, "", String.valueOf(e.getMessage()), List.of(), List.of());
         } catch (IOException e) {
             return notReady("it does not answer (" + e.getMessage() + ")");
         }
+    }
+
+    /** Whether it counts as ready only because it is in the cluster. */
+    public boolean unseen() {
+        return ready && !reason.isEmpty();
     }
 
     /** Why this check of the member's isn't well; empty where it is, or where the member has none yet. */

@@ -4,48 +4,59 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.RunningGrid;
-import java.util.function.Consumer;
+import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** One operation on a map by a client that lives for it. */
 public final class OneOperation {
 
     private OneOperation() {}
 
-    /** @throws CommandFailed if there is no answer */
-    public static @Nullable Object get(RunningGrid grid, String map, String key) {
-        return OneOperation.<@Nullable Object>on(
+    /**
+     * @param show receives the value's bytes while the client is still connected
+     * @throws CommandFailed if there is no answer
+     */
+    public static <R> Optional<R> get(
+            RunningGrid grid, String map, String key, BiFunction<Serialized, RawEntries, R> show) {
+        Object parsed = grid.key(map, key);
+        return on(
                 grid,
-                map,
-                entries -> entries.get(key),
+                client -> {
+                    RawEntries entries = new RawEntries(client, client.getMap(map));
+                    return entries.get(parsed).map(value -> show.apply(value, entries));
+                },
                 e -> Failure.of(e).toReadFailed("get of key '" + key + "' in map '" + map + "'", e));
     }
 
     /**
      * @param verb what is done to the key
+     * @param operation receives the map and the parsed key
      * @throws CommandFailed if it was refused, or its outcome is unknown
      */
     public static void write(
-            RunningGrid grid, String map, String verb, String key, Consumer<IMap<String, Object>> operation) {
+            RunningGrid grid, String map, String verb, String key, BiConsumer<IMap<Object, Object>, Object> operation) {
+        Object parsed = grid.key(map, key);
         on(
                 grid,
-                map,
-                entries -> {
-                    operation.accept(entries);
+                client -> {
+                    operation.accept(client.getMap(map), Serialization.forHazelcast(parsed));
                     return true;
                 },
                 e -> Failure.of(e).toWriteFailed(verb + " of key '" + key + "' in map '" + map + "'", e));
     }
 
-    private static <R extends @Nullable Object> R on(
+    private static <R> R on(
             RunningGrid grid,
-            String map,
-            Function<IMap<String, Object>, R> operation,
+            Function<HazelcastInstance, R> operation,
             Function<RuntimeException, CommandFailed> failed) {
         HazelcastInstance client = grid.connectForOneOperation();
         try {
-            return operation.apply(client.getMap(map));
+            return operation.apply(client);
         } catch (RuntimeException e) {
             throw failed.apply(e);
         } finally {

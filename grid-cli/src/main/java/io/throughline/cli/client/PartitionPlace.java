@@ -1,12 +1,12 @@
 package io.throughline.cli.client;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.Partition;
-import io.throughline.cli.folder.GridState;
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.member.pages.MemberPages;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Where a partition is in memory.
@@ -18,29 +18,23 @@ public record PartitionPlace(int partition, String owner, String copies) {
 
     private static final int BACKUPS = 2;
 
-    public static PartitionPlace of(HazelcastInstance client, GridState state, String key) {
-        Partition partition = client.getPartitionService().getPartition(key);
-        String owner = partition.getOwner() == null ? "" : address(partition.getOwner());
+    public static PartitionPlace of(HazelcastInstance client, Object key) {
+        Partition partition = client.getPartitionService().getPartition(Serialization.forHazelcast(key));
+        Member owner = partition.getOwner();
         List<String> others = client.getCluster().getMembers().stream()
-                .map(PartitionPlace::address)
-                .filter(address -> !address.equals(owner))
+                .filter(member -> !member.equals(owner))
+                .map(PartitionPlace::named)
                 .toList();
         String copies = others.size() <= BACKUPS
-                ? others.stream().map(address -> named(state, address)).collect(Collectors.joining(", "))
+                ? String.join(", ", others)
                 : BACKUPS + " of the other " + others.size() + " members";
-        return new PartitionPlace(partition.getPartitionId(), named(state, owner), copies);
+        return new PartitionPlace(partition.getPartitionId(), owner == null ? "nobody" : named(owner), copies);
     }
 
-    private static String address(Member member) {
-        Address address = member.getAddress();
-        return address.getHost() + ":" + address.getPort();
-    }
-
-    private static String named(GridState state, String address) {
-        return state.members().stream()
-                .filter(member -> member.address().equals(address))
-                .map(member -> member.name() + " (" + address + ")")
-                .findFirst()
-                .orElse(address.isEmpty() ? "nobody" : address);
+    private static String named(Member member) {
+        HostAndPort address = new HostAndPort(
+                member.getAddress().getHost(), member.getAddress().getPort());
+        String name = MemberPages.nameOf(member);
+        return name.isEmpty() ? address.toString() : name + " (" + address + ")";
     }
 }

@@ -1,11 +1,7 @@
 package io.throughline.cli.client;
 
-import io.throughline.cli.folder.GridState;
+import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -18,25 +14,14 @@ import java.util.List;
  */
 public record ShardLoads(long keys, long onStandbys, long queries, long notFresh) {
 
-    private static final int ANSWER_MILLIS = 2_000;
-
     /** Members that don't answer count as having read nothing. */
-    public static List<String> metricsOf(List<GridState.Member> members) {
+    public static List<String> metricsOf(List<MemberPages> members) {
         return members.parallelStream().map(ShardLoads::metrics).toList();
     }
 
-    private static String metrics(GridState.Member member) {
-        if (member.health().isEmpty()) {
-            return "";
-        }
+    private static String metrics(MemberPages member) {
         try {
-            URLConnection connection =
-                    URI.create(member.health()).resolve("/metrics").toURL().openConnection();
-            connection.setConnectTimeout(ANSWER_MILLIS);
-            connection.setReadTimeout(ANSWER_MILLIS);
-            try (InputStream body = connection.getInputStream()) {
-                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-            }
+            return member.read(MemberPages.METRICS);
         } catch (IOException e) {
             return "";
         }

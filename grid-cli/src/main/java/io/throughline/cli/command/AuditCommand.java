@@ -2,19 +2,28 @@ package io.throughline.cli.command;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.YamlConfigBuilder;
+import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.audit.Audit;
 import io.throughline.cli.audit.AuditResult;
+import io.throughline.cli.shards.ExistingMaps;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.admin.Inspection;
+import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,48 +35,59 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "audit",
         description = {
-            "Compares what members hold, what the shards have and what their standbys have replayed.",
-            "The grid goes on working. A difference is looked at again until the map's time to live is over before it"
-                    + " is called one.",
-            "Exit code 0 if all agrees, 1 if something differs, 6 if not everything could be compared."
+            "Checks that the members' memory, the primaries and the standbys agree.",
+            "The grid keeps serving during the audit. A difference is reported only if it lasts longer"
+                    + " than the map's time to live.",
+            "For a map with the format any, it also reads every value, and reports damaged rows and missing Compact schemas.",
+            "The exit code is 0 if everything agrees, 1 if something differs, and 6 if some data could"
+                    + " not be compared."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./grid audit",
+            "  ./grid audit --config /etc/throughline",
             "  ./grid audit --map documents --partitions 0-9,73 --values",
-            "  ./grid audit --repair                     evict what differs in memory",
+            "  ./grid audit --repair                     evict entries that differ from their rows",
             "  ./grid audit --json | jq '.differences[]'"
         })
 final class AuditCommand implements Callable<Integer> {
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Option(names = "--map", paramLabel = "MAP", defaultValue = "kv", description = "Default: ${DEFAULT-VALUE}")
-    private String map = "kv";
+    @Option(
+            names = "--map",
+            paramLabel = "MAP",
+            description = "Check only this map. You can repeat the option. Default: all maps.")
+    private List<String> maps = List.of();
 
     @Option(
             names = "--partitions",
             paramLabel = "LIST",
             defaultValue = "",
-            description = "Only these, such as 0-9,73. Rows are told by the partition that they name. Default: all.")
+            description = "Check only these partitions, such as 0-9,73. Rows are selected by their partition"
+                    + " column. Default: all partitions.")
     private String partitions = "";
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "For a standby that is down or behind. Default: ${DEFAULT-VALUE}")
+            description = "How long to wait for a standby that is down or behind. Default: ${DEFAULT-VALUE}")
     private int wait;
 
-    @Option(names = "--values", description = "Show the first characters of values, not only their length and hash.")
+    @Option(
+            names = "--values",
+            description = "Show the first characters of each value, as well as its length and hash.")
     private boolean values;
 
-    @Option(names = "--repair", description = "Evict entries in memory that differ from their rows; nothing else.")
+    @Option(
+            names = "--repair",
+            description = "Evict the entries in memory that differ from their rows. No row is changed.")
     private boolean repair;
 
     @Spec
@@ -75,37 +95,65 @@ final class AuditCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        RunningGrid running = RunningGrid.in(grid.directory());
-        GridMapConfig audited = running.map(map);
+        RunningGrid running = grid.running();
+        List<GridMapConfig> named = maps.stream().distinct().map(running::map).toList();
         Set<Integer> wanted = PartitionList.parse(partitions, running.config().partitions());
-        Audit.Options options =
-                new Audit.Options(wanted, timeToLive(running), Duration.ofSeconds(Math.max(0, wait)), values, repair);
-        HazelcastInstance client = running.connect();
-        AuditResult result;
+        Path hazelcastYaml = running.source().configFolder().resolve("hazelcast.yaml");
+        Config hazelcast = asMembersHaveIt(hazelcastYaml, running.config());
+        Duration patience = Duration.ofSeconds(Math.max(0, wait));
+        Map<String, AuditResult> results = new LinkedHashMap<>();
+        HazelcastInstance client = running.connectToMemory();
         try {
-            result = new Audit(running, client, audited, options, ProgressLine.onStandardError()).run();
+            ExistingMaps audited =
+                    named.isEmpty() ? allMaps(running.config(), client, patience) : new ExistingMaps(named, Map.of());
+            if (!audited.unread().isEmpty()) {
+                results.put("*", new AuditResult(0, 0, 0, 0, List.of(), List.of(), audited.unread(), Duration.ZERO));
+            }
+            for (GridMapConfig map : audited.maps()) {
+                Duration timeToLive = timeToLive(hazelcast, map.name(), hazelcastYaml);
+                Audit.Options options = new Audit.Options(wanted, timeToLive, patience, values, repair);
+                results.put(
+                        map.name(),
+                        new Audit(running, client, running.map(map.name()), options, ProgressLine.onStandardError())
+                                .run());
+            }
         } finally {
             client.shutdown();
         }
-        AuditText text = new AuditText(map, result);
+        AuditText text = new AuditText(results);
         if (json.wanted()) {
             json.print(text.toJson());
         } else {
             text.print(Screen.of(spec.commandLine()));
         }
-        return exitCode(result).status();
+        return exitCode(AuditResult.sum(results.values())).status();
     }
 
-    /** Of the map's entries, as its members have it. */
-    private Duration timeToLive(RunningGrid running) throws IOException {
-        Config config =
-                new YamlConfigBuilder(running.directory().hazelcastYaml().toString()).build();
-        int seconds = config.findMapConfig(map).getTimeToLiveSeconds();
+    /** A pattern's map that has entries in memory and no row differs too, so the members are asked as well as the shards. */
+    private static ExistingMaps allMaps(GridConfig config, HazelcastInstance client, Duration patience) {
+        if (config.patterns().isEmpty()) {
+            return ExistingMaps.declaredIn(config);
+        }
+        List<String> inMemory = client.getDistributedObjects().stream()
+                .filter(object -> object instanceof IMap)
+                .map(DistributedObject::getName)
+                .toList();
+        return ExistingMaps.find(config, patience).and(inMemory, config);
+    }
+
+    /** A member configures the maps that only throughline.yaml declares, and so does this. */
+    private static Config asMembersHaveIt(Path hazelcastYaml, GridConfig grid) throws IOException {
+        Config hazelcast = new YamlConfigBuilder(hazelcastYaml.toString()).build();
+        Inspection.ofSettings(hazelcast, grid, hazelcastYaml.toString());
+        return hazelcast;
+    }
+
+    private static Duration timeToLive(Config hazelcast, String map, Path hazelcastYaml) {
+        int seconds = hazelcast.findMapConfig(map).getTimeToLiveSeconds();
         if (seconds == 0) {
             throw new CommandFailed(
                     ExitCode.FAILED,
-                    "The entries of " + map + " live for ever (time-to-live-seconds 0 in "
-                            + running.directory().hazelcastYaml()
+                    "The entries of " + map + " live for ever (time-to-live-seconds 0 in " + hazelcastYaml
                             + "), so that no difference is known to pass. Members want 5.");
         }
         return Duration.ofSeconds(seconds);

@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  source <(./grid completion)                  in this shell",
-            "  ./grid completion > ~/.grid-completion.sh    and source that in ~/.bashrc"
+            "  source <(./grid completion)                  enable completion in this shell",
+            "  ./grid completion > ~/.grid-completion.sh    save the script, to source it in ~/.bashrc"
         })
 final class CompletionCommand implements Callable<Integer> {
 

@@ -8,7 +8,7 @@ import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.terminal.FileTail;
 import io.throughline.cli.terminal.Screen;
-import io.throughline.member.JavaCommand;
+import io.throughline.localmembers.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -73,13 +73,18 @@ final class DetachedUp {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\""));
         List<String> arguments = new ArrayList<>(List.of("up", "--dir", directory.toString(), "--heap", config.heap()));
         arguments.addAll(List.of("--members", Integer.toString(config.members())));
-        arguments.addAll(List.of("--shards", Integer.toString(config.shards())));
+        if (!directory.usesExistingPostgres()) {
+            arguments.addAll(List.of("--shards", Integer.toString(config.shards())));
+        }
         command.addAll(JavaCommand.of(
                 ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(), GridMain.class, arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.upLog().toFile());
+        if (directory.usesExistingPostgres()) {
+            builder.environment().remove("PGPASSWORD"); // It may be the administrator's.
+        }
         return builder.start();
     }
 }

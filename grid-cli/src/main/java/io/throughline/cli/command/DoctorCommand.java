@@ -1,12 +1,13 @@
 package io.throughline.cli.command;
 
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
+import io.throughline.cli.source.GridSource;
+import io.throughline.cli.source.Members;
 import io.throughline.cli.terminal.ProgressLine;
-import io.throughline.member.Diagnosis;
-import io.throughline.member.Doctor;
+import io.throughline.member.doctor.Diagnosis;
+import io.throughline.member.doctor.Doctor;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,17 +18,21 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description = {
-            "Looks at settings, servers and members for what breaks a promise or costs speed.",
-            "Each finding says what helps. Changes nothing. Exit code 0 if no promise is broken, 1 if one is. On servers of"
-                    + " your own: 'grid-member doctor'."
+            "Checks settings, servers and members for problems that break a guarantee or cost speed.",
+            "It changes nothing, and each finding says how to fix the problem. The exit code is 1 if a"
+                    + " guarantee is broken, and 0 otherwise."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  ./grid doctor", "  ./grid doctor --json | jq -r '.findings[] | select(.level != \"fine\").text'"})
+        footer = {
+            "  ./grid doctor",
+            "  ./grid doctor --config /etc/throughline",
+            "  ./grid doctor --json | jq -r '.findings[] | select(.level != \"fine\").text'"
+        })
 final class DoctorCommand implements Callable<Integer> {
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
@@ -35,7 +40,8 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--puts",
             paramLabel = "N",
-            description = "Puts a second that memory is to hold. Default: what the grid does now")
+            description = "Check that the members have enough memory for this many puts per second. Default:"
+                    + " the current rate.")
     private double puts;
 
     @Spec
@@ -43,14 +49,14 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RunningGrid running = RunningGrid.in(grid.directory());
+        GridSource source = grid.source();
+        source.requireNotStopped();
         ProgressLine progress = ProgressLine.onStandardError();
-        Diagnosis diagnosis = Doctor.examine(
-                running.directory().config(),
-                running.state().memberAddresses(),
-                running.state().healthUrls(),
-                puts,
-                progress::step);
+        Diagnosis diagnosis;
+        try (Members members = source.members(0)) {
+            diagnosis = Doctor.examine(
+                    source.configFolder(), source.memberAddresses(), members.pages(), puts, progress::step);
+        }
         progress.end();
         if (json.wanted()) {
             json.print(diagnosis.toJson());

@@ -13,8 +13,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "down",
         description = {
-            "Stops a grid in order; the data stays.",
-            "Members first, then shards. Also stops what an 'up' that was killed has left running."
+            "Stops a grid cleanly, and keeps its data.",
+            "It stops the members first, and then the shards. This also works if 'up' was killed and left"
+                    + " them running. It does not change a database that you gave to 'up --postgres'."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

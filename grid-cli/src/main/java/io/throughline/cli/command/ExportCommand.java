@@ -3,9 +3,9 @@ package io.throughline.cli.command;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
@@ -21,20 +21,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(
         name = "export",
         description = {
-            "Writes all entries of a map to a file, as import reads them. A name that ends in .gz gets gzip.",
-            "CSV is exact; --format spreadsheet writes CSV whose cells a spreadsheet opens as text.",
-            "Reads the shards, not the cache, in ranges of keys; each entry is as it was when it was read.",
-            "An export that was broken off goes on where it was, by the checkpoint file beside the output."
+            "Writes all entries of a map to a file that 'import' can read.",
+            "It reads the shards directly, one key range at a time, so the file is not a snapshot of one"
+                    + " moment. A file name that ends in .gz selects gzip.",
+            "CSV keeps every value exactly. To open the file in a spreadsheet, use --format spreadsheet,"
+                    + " which marks each cell as text.",
+            "A map with the format any is exported as NDJSON, together with the grid's Compact schemas. The export stops at a damaged row,"
+                    + " and names its key.",
+            "In a map with entry-ttl: row, each entry has its expiry time, and expired entries are left out.",
+            "To resume an interrupted export, run the same command again. It keeps a checkpoint file next"
+                    + " to the output."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
+            "  ./grid export --list",
             "  ./grid export kv kv.ndjson",
             "  ./grid export documents documents.csv",
             "  ./grid export kv kv.ndjson.gz",
@@ -43,29 +51,45 @@ import picocli.CommandLine.Spec;
 final class ExportCommand implements Callable<Integer> {
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Parameters(index = "0", paramLabel = "MAP", description = "Such as kv, documents, blobs.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "MAP",
+            description = "The name of the map, such as kv, documents or blobs.")
     private String map = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "'-' writes to standard output.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to write, or '-' for standard output.")
     private Path file = Path.of("-");
 
-    @Option(names = "--format", description = "${COMPLETION-CANDIDATES}. Default: by the file's name; NDJSON for '-'.")
+    @Option(
+            names = "--format",
+            description = "The file's format: ${COMPLETION-CANDIDATES}. Default: chosen by the file's"
+                    + " extension, and NDJSON for '-'.")
     private @Nullable FileFormat format;
 
     @Option(
             names = "--ranges",
             paramLabel = "N",
             defaultValue = "2",
-            description = "Ranges of each shard that are read side by side. Default: ${DEFAULT-VALUE}")
+            description = "How many key ranges of each shard to read in parallel. Default: ${DEFAULT-VALUE}")
     private int ranges;
 
-    @Option(names = "--restart", description = "Begin from the start, and replace a file that is there.")
+    @Option(
+            names = "--restart",
+            description = "Ignore the checkpoint, start from the beginning, and replace an existing file.")
     private boolean restart;
+
+    @Option(names = "--list", description = "Print the name of each map that exists, and export nothing.")
+    private boolean list;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -73,15 +97,22 @@ final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Screen screen = Screen.of(spec.commandLine());
+        if (spec.commandLine().getParseResult().matchedPositionals().size() != (list ? 0 : 2)) {
+            throw new ParameterException(spec.commandLine(), "Give either MAP and FILE, or --list to see the maps.");
+        }
+        if (list) {
+            MapList.print(grid.running(), screen, json);
+            return ExitCode.DONE.status();
+        }
         FileFormat wanted = Transfers.format(format, file, spec);
         if (ranges < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--ranges must be 1 or more.");
         }
-        RunningGrid running = RunningGrid.in(grid.directory());
+        RunningGrid running = grid.running();
         ExportJob job = new ExportJob(
                 file,
                 running.config(),
-                running.map(map),
+                MapList.existing(running, map),
                 new ExportJob.Options(wanted, ranges, restart),
                 screen::sayRaw,
                 ProgressLine.onStandardError());

@@ -3,16 +3,18 @@ package io.throughline.cli.command;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.OneOperation;
+import io.throughline.cli.shards.RowLookup;
 import io.throughline.cli.terminal.Screen;
-import io.throughline.cli.transfer.MapFormat;
+import io.throughline.mapstore.table.RowSummary;
+import io.throughline.mapstore.table.Table;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,27 +27,41 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "get",
         description = {
-            "Prints a value; exit code 1 if there is no such key.",
-            "In a map of bytes it prints Base64; --out takes the bytes as they are."
+            "Prints the value of a key.",
+            "The exit code is 1 if the key does not exist. A binary value is printed as Base64, unless"
+                    + " you write it to a file with --out.",
+            "If the entry expires, the time is printed on standard error.",
+            KeyHint.HELP,
+            "In a map with value-format: any, numbers are printed in the same way. A Compact object is printed as JSON. Of any other"
+                    + " object, the command prints the kind and the size, because it never runs a deserializer."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  ./grid get kv a", "  ./grid get blobs logo --out logo.png", "  ./grid get documents d1 --json"})
+        footer = {
+            "  ./grid get kv a",
+            "  ./grid get blobs logo --out logo.png",
+            "  ./grid get documents d1 --json",
+            "  ./grid get customers long:17"
+        })
 final class GetCommand implements Callable<Integer> {
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Parameters(index = "0", paramLabel = "MAP", description = "Such as kv, documents, blobs.")
+    @Parameters(index = "0", paramLabel = "MAP", description = "The name of the map, such as kv, documents or blobs.")
     private String map = "";
 
-    @Parameters(index = "1", paramLabel = "KEY")
+    @Parameters(index = "1", paramLabel = "KEY", description = "The key to read.")
     private String key = "";
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Write the value to a file, byte for byte.")
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description =
+                    "Write the value to a file, byte for byte. An object is written as Hazelcast has serialized it.")
     private @Nullable Path out;
 
     @Spec
@@ -53,25 +69,52 @@ final class GetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RunningGrid running = RunningGrid.in(grid.directory());
-        running.map(map);
-        Object value = OneOperation.get(running, map, key);
+        RunningGrid running = grid.running();
+        Screen screen = Screen.of(spec.commandLine());
+        Table table = running.table(map);
+        ShownValue value = OneOperation.get(
+                        running, map, key, (bytes, members) -> ShownValue.of(bytes, table.valueType(), members))
+                .orElse(null);
         if (value != null && out != null) {
-            write(out, value instanceof byte[] bytes ? bytes : value.toString().getBytes(StandardCharsets.UTF_8));
+            write(out, value.fileContent());
         }
+        String expiresAt = value != null && table.config().rowsExpire() ? expiresAt(running, table, screen) : null;
         if (json.wanted()) {
             json.print(new ObjectMapper()
                     .createObjectNode()
                     .put("map", map)
                     .put("key", key)
                     .put("present", value != null)
-                    .put("value", value == null ? null : MapFormat.toText(value)));
+                    .put("value", value == null ? null : value.printed())
+                    .put("expiresAt", expiresAt)
+                    .put("description", value == null || value.text().equals(value.printed()) ? null : value.text()));
         } else if (value == null) {
-            Screen.of(spec.commandLine()).sayRaw("grid: " + map + " has no key '" + key + "'");
+            screen.sayRaw("grid: " + map + " has no key '" + key + "'");
+            KeyHint.say(screen, table, key);
         } else if (out == null) {
-            Screen.of(spec.commandLine()).printRaw(MapFormat.toText(value));
+            screen.printRaw(value.text());
+            if (!value.remark().isEmpty()) {
+                screen.sayRaw(value.remark());
+            }
+        }
+        if (expiresAt != null && !json.wanted()) {
+            screen.sayRaw("expires " + expiresAt);
         }
         return (value == null ? ExitCode.NO : ExitCode.DONE).status();
+    }
+
+    /** Asks the shard, because a member's entry tells only when it leaves memory. Returns null for a permanent entry. */
+    private @Nullable String expiresAt(RunningGrid running, Table table, Screen screen) {
+        try {
+            return new RowLookup(running.config(), table)
+                    .onPrimary(running.key(map, key))
+                    .map(RowSummary::expiresAt)
+                    .map(WhereCommand.TIME::format)
+                    .orElse(null);
+        } catch (SQLException | CommandFailed e) {
+            screen.sayRaw("warning: the entry's expiry time can't be read from its shard: " + e.getMessage());
+            return "unknown";
+        }
     }
 
     private static void write(Path file, byte[] value) {

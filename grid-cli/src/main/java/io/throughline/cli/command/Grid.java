@@ -19,8 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The root of all commands. */
 @Command(
         name = "grid",
-        description =
-                "A write-through data grid on this machine: Hazelcast in front of sharded, replicated PostgreSQL.",
+        description = "A write-through data grid: Hazelcast in front of sharded, replicated PostgreSQL.",
         mixinStandardHelpOptions = true,
         versionProvider = GridVersion.class,
         synopsisSubcommandLabel = "COMMAND",
@@ -46,9 +45,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./grid up                      start a grid; Ctrl-C stops it",
-            "  ./grid put kv a hello          from another terminal",
+            "  ./grid put kv a hello          store a value, in another terminal",
             "  ./grid get kv a",
-            "  ./grid COMMAND --help          each command with examples"
+            "  ./grid status --config DIR     check a grid that 'grid-member init' set up",
+            "  ./grid COMMAND --help          show a command's options and examples"
         })
 public final class Grid implements Callable<Integer> {
 
@@ -105,7 +105,9 @@ public final class Grid implements Callable<Integer> {
 
     private static int misused(ParameterException mistake, String[] arguments) {
         CommandLine command = mistake.getCommandLine();
-        command.getErr().println(command.getColorScheme().errorText("grid: " + mistake.getMessage()));
+        // A URL in the wrong place is quoted in the message, and may hold a password.
+        String message = String.valueOf(mistake.getMessage()).replaceAll("(postgres(?:ql)?://)[^\\s']+", "$1…");
+        command.getErr().println(command.getColorScheme().errorText("grid: " + message));
         if (!UnmatchedArgumentException.printSuggestions(mistake, command.getErr())) {
             command.getErr().println("See './" + command.getCommandSpec().qualifiedName() + " --help'.");
         }

@@ -1,7 +1,7 @@
 package io.throughline.cli.command;
 
 import com.hazelcast.instance.BuildInfoProvider;
-import io.throughline.member.MemberVersion;
+import io.throughline.member.process.MemberVersion;
 import picocli.CommandLine.IVersionProvider;
 
 /** What {@code --version} shows. */

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "logs",
-        description = "Shows the logs of the members and of the PostgreSQL nodes.",
+        description = "Prints the logs of the members and PostgreSQL servers that 'up' runs.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  ./grid logs -f", "  ./grid logs member-1 -n 100", "  ./grid logs shard-1/node-2"})
@@ -38,19 +38,20 @@ final class LogsCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "A member or a node as in './grid status', or 'up' for a detached up. Default: all.")
+            description = "A member or server, as './grid status' names it, or 'up' for the output of 'up"
+                    + " --detach'. Default: all logs.")
     private @Nullable String name;
 
     @Option(
             names = {"-n", "--lines"},
             paramLabel = "N",
             defaultValue = "20",
-            description = "How many of the last lines. Default: ${DEFAULT-VALUE}")
+            description = "How many lines to print from the end of each log. Default: ${DEFAULT-VALUE}")
     private int lines;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on as lines are added; Ctrl-C ends it.")
+            description = "Keep printing new lines until you press Ctrl-C.")
     private boolean follow;
 
     @Spec
@@ -90,6 +91,7 @@ final class LogsCommand implements Callable<Integer> {
     }
 
     private static Map<String, Path> all(GridDirectory directory) {
+        directory.requireGrid();
         GridState state = directory.existingState();
         Map<String, Path> logs = new LinkedHashMap<>();
         logs.put("up", directory.upLog());

@@ -1,10 +1,11 @@
 package io.throughline.cli.command;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.hazelcast.map.IMap;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.OneOperation;
 import io.throughline.cli.terminal.Screen;
 import java.util.concurrent.Callable;
@@ -16,22 +17,22 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "remove",
-        description = "Removes a key, whether or not it is there: afterwards it is not.",
+        description = {"Deletes a key, and succeeds even if the key does not exist.", KeyHint.HELP},
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  ./grid remove kv a"})
+        footer = {"  ./grid remove kv a", "  ./grid remove customers long:17"})
 final class RemoveCommand implements Callable<Integer> {
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Parameters(index = "0", paramLabel = "MAP", description = "Such as kv, documents, blobs.")
+    @Parameters(index = "0", paramLabel = "MAP", description = "The name of the map, such as kv, documents or blobs.")
     private String map = "";
 
-    @Parameters(index = "1", paramLabel = "KEY")
+    @Parameters(index = "1", paramLabel = "KEY", description = "The key to delete.")
     private String key = "";
 
     @Spec
@@ -39,9 +40,9 @@ final class RemoveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RunningGrid running = RunningGrid.in(grid.directory());
-        running.map(map);
-        OneOperation.write(running, map, "remove", key, entries -> entries.delete(key));
+        RunningGrid running = grid.running();
+        OneOperation.write(running, map, "remove", key, IMap::delete);
+        KeyHint.say(Screen.of(spec.commandLine()), running.table(map), key);
         if (json.wanted()) {
             json.print(new ObjectMapper()
                     .createObjectNode()

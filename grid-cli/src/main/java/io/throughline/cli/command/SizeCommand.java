@@ -7,7 +7,7 @@ import io.throughline.cli.JsonOption;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.sizing.TimeSpan;
 import io.throughline.cli.terminal.Screen;
-import io.throughline.member.CacheSize;
+import io.throughline.member.doctor.CacheSize;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,9 +21,10 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "size",
         description = {
-            "Works out how much memory the cache takes.",
-            "puts/s x TTL x entry size x copies x headroom, so that nothing has to be evicted before its TTL ends."
-                    + " The entry size includes what Hazelcast adds to each copy."
+            "Calculates how much memory the cache needs for a workload.",
+            "The formula is puts/s x time to live x entry size x copies x headroom. With that much"
+                    + " memory, no entry is evicted before it expires. The entry size includes Hazelcast's overhead"
+                    + " for each copy."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -38,7 +39,7 @@ final class SizeCommand implements Callable<Integer> {
             names = "--puts",
             paramLabel = "N",
             defaultValue = "2500",
-            description = "Puts a second at peak, plus loads after misses. Default: ${DEFAULT-VALUE}")
+            description = "Puts per second at peak, plus loads after cache misses. Default: ${DEFAULT-VALUE}")
     private double puts;
 
     @Option(
@@ -46,7 +47,7 @@ final class SizeCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "5s",
             converter = TimeSpanConverter.class,
-            description = "time-to-live-seconds of the maps. Default: ${DEFAULT-VALUE}")
+            description = "The maps' time to live (time-to-live-seconds). Default: ${DEFAULT-VALUE}")
     private TimeSpan ttl = TimeSpan.parse("5s");
 
     @Option(
@@ -54,7 +55,7 @@ final class SizeCommand implements Callable<Integer> {
             paramLabel = "SIZE",
             defaultValue = "20",
             converter = ByteCountConverter.class,
-            description = "Default: ${DEFAULT-VALUE}")
+            description = "The average size of a key. Default: ${DEFAULT-VALUE}")
     private ByteCount keyBytes = new ByteCount(20);
 
     @Option(
@@ -62,24 +63,29 @@ final class SizeCommand implements Callable<Integer> {
             paramLabel = "SIZE",
             defaultValue = "200",
             converter = ByteCountConverter.class,
-            description = "Default: ${DEFAULT-VALUE}")
+            description = "The average size of a value. Default: ${DEFAULT-VALUE}")
     private ByteCount valueBytes = new ByteCount(200);
 
     @Option(
             names = "--copies",
             paramLabel = "N",
             defaultValue = "3",
-            description = "backup-count + 1. Default: ${DEFAULT-VALUE}")
+            description = "How many members hold each entry (backup-count + 1). Default: ${DEFAULT-VALUE}")
     private int copies;
 
     @Option(
             names = "--headroom",
             paramLabel = "FACTOR",
             defaultValue = "3",
-            description = "Expired entries that are not yet swept, and peaks. Default: ${DEFAULT-VALUE}")
+            description = "A factor that allows for peaks, and for expired entries that are still in memory."
+                    + " Default: ${DEFAULT-VALUE}")
     private double headroom;
 
-    @Option(names = "--members", paramLabel = "N", defaultValue = "3", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--members",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "The number of members. Default: ${DEFAULT-VALUE}")
     private int members;
 
     @Mixin

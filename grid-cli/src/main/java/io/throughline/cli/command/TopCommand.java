@@ -3,15 +3,18 @@ package io.throughline.cli.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
+import io.throughline.cli.source.GridSource;
+import io.throughline.cli.source.Members;
+import io.throughline.cli.terminal.Keyboard;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.cli.terminal.TerminalSize;
 import io.throughline.cli.top.GridTable;
 import io.throughline.cli.top.GridTable.Line;
-import io.throughline.member.GridFigures;
-import io.throughline.member.HealthUrl;
+import io.throughline.member.pages.GridFigures;
+import io.throughline.member.pages.HealthUrl;
+import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
@@ -31,15 +35,19 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "top",
         description = {
-            "Shows what members and shards do, again and again until Ctrl-C; one table where the output is no terminal.",
-            "mem%% is the share of gets from memory; p50 to p99 are the commits' milliseconds; batch is rows in a batch; queue"
-                    + " is what waits for one. Figures are of the last 5 s."
+            "Shows the live activity of members and shards.",
+            "It redraws until you press q or Ctrl-C. If the output is not a terminal, it prints one table"
+                    + " and exits.",
+            "The figures cover the last 5 s. mem%% is the share of gets answered from memory. p50, p95"
+                    + " and p99 are commit latencies in ms. batch is the number of rows per batch, and queue is the"
+                    + " number of waiting operations."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./grid top",
-            "  ./grid top --health http://10.0.0.1:9701     a grid on servers, by any of its members",
+            "  ./grid top --config /etc/throughline         watch a grid on servers",
+            "  ./grid top --health http://10.0.0.1:9701     read from a member's health port",
             "  ./grid top --json | jq '.members[] | {name, state}'"
         })
 final class TopCommand implements Callable<Integer> {
@@ -52,7 +60,7 @@ final class TopCommand implements Callable<Integer> {
     private static final int NO_END = 1_000;
 
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
@@ -61,14 +69,15 @@ final class TopCommand implements Callable<Integer> {
             names = "--health",
             paramLabel = "URL",
             converter = HealthUrl.class,
-            description = "Where members serve their health, instead of those of --dir. Several times for several.")
+            description = "Read from this member's health port instead of using --dir or --config. You can"
+                    + " repeat the option.")
     private List<URI> health = List.of();
 
     @Option(
             names = "--interval",
             paramLabel = "SECONDS",
             defaultValue = "2",
-            description = "From one look to the next. Default: ${DEFAULT-VALUE}")
+            description = "The time between updates. Default: ${DEFAULT-VALUE}")
     private int interval;
 
     @Spec
@@ -79,30 +88,40 @@ final class TopCommand implements Callable<Integer> {
         if (interval < 1) {
             throw new ParameterException(spec.commandLine(), "--interval is " + interval + "; it is 1 or more");
         }
-        if (json.wanted()) {
-            json.print(figures());
-        } else if (Boolean.getBoolean("throughline.screen")) {
-            watch();
+        if (health.isEmpty()) {
+            GridSource source = grid.source();
+            source.requireNotStopped();
+            try (Members members = source.members(0)) {
+                show(() -> figures(members.pages(), source.adviceWithoutMembers()));
+            }
         } else {
-            print(GridTable.of(figures(), TerminalSize.USUAL.columns(), NO_END, zone()), "\n");
+            List<MemberPages> members = health.stream().map(MemberPages::at).toList();
+            show(() ->
+                    figures(members, "A health port listens on loopback by default; --config works from any machine."));
         }
         return ExitCode.DONE.status();
     }
 
-    /** Asked each time, as a member that is started again may have another port. */
-    private List<URI> members() {
-        return health.isEmpty() ? RunningGrid.in(grid.directory()).state().healthUrls() : health;
+    private void show(Supplier<JsonNode> figures) throws InterruptedException {
+        if (json.wanted()) {
+            json.print(figures.get());
+        } else if (Boolean.getBoolean("throughline.screen")) {
+            try (Keyboard keyboard = Keyboard.open()) {
+                watch(figures, keyboard);
+            }
+        } else {
+            print(GridTable.of(figures.get(), TerminalSize.USUAL.columns(), NO_END, zone()), "\n");
+        }
     }
 
     /** @throws CommandFailed if no member answers */
-    private JsonNode figures() {
+    private static JsonNode figures(List<MemberPages> members, String advice) {
         try {
-            return GridFigures.ask(members());
+            return GridFigures.ask(members);
         } catch (IOException e) {
             throw new CommandFailed(
                     ExitCode.NOT_RUNNING,
-                    "There is nothing to show: " + Sentence.of(String.valueOf(e.getMessage()))
-                            + " './grid status' shows what runs.",
+                    "There is nothing to show: " + Sentence.of(String.valueOf(e.getMessage())) + " " + advice,
                     e);
         }
     }
@@ -111,14 +130,14 @@ final class TopCommand implements Callable<Integer> {
         return ZoneId.systemDefault();
     }
 
-    /** Until Ctrl-C. A grid without members may get some again. */
-    private void watch() throws InterruptedException {
+    /** Until q or Ctrl-C. A grid without members may get some again. */
+    private void watch(Supplier<JsonNode> figures, Keyboard keyboard) throws InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
         for (boolean shown = false; ; shown = true) {
             TerminalSize size = TerminalSize.now();
             List<Line> lines;
             try {
-                lines = GridTable.of(figures(), size.columns(), size.lines(), zone());
+                lines = GridTable.of(figures.get(), size.columns(), size.lines(), zone());
             } catch (CommandFailed e) {
                 if (!shown) {
                     throw e;
@@ -129,7 +148,9 @@ final class TopCommand implements Callable<Integer> {
             print(lines.subList(0, Math.min(lines.size(), size.lines() - 1)), REST_OF_LINE + "\n");
             out.print(REST_OF_SCREEN);
             out.flush();
-            Thread.sleep(Duration.ofSeconds(interval).toMillis());
+            if (keyboard.await("qQ", Duration.ofSeconds(interval))) {
+                return;
+            }
         }
     }
 

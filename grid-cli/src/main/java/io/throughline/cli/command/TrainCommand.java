@@ -11,7 +11,7 @@ import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
-import io.throughline.member.HazelcastYaml;
+import io.throughline.member.config.HazelcastYaml;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,8 +33,15 @@ import picocli.CommandLine.Spec;
 @Command(name = "train", hidden = true)
 final class TrainCommand implements Callable<Integer> {
 
-    private static final List<String> WHOLE_JARS =
-            List.of("mapstore", "local-postgres", "grid-member", "grid-cli", "bench", "HikariCP", "postgresql");
+    private static final List<String> WHOLE_JARS = List.of(
+            "mapstore",
+            "local-postgres",
+            "local-members",
+            "grid-member",
+            "grid-cli",
+            "bench",
+            "HikariCP",
+            "postgresql");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -5,10 +5,15 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridOption;
 import io.throughline.cli.LocalGrid;
 import io.throughline.cli.LocalGridConfig;
+import io.throughline.cli.RunningGrid;
+import io.throughline.cli.local.ClusterName;
+import io.throughline.cli.local.GridFiles;
 import io.throughline.cli.local.GridWatch;
 import io.throughline.cli.local.StopRequest;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.localpostgres.FailoverWatch;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.member.init.AnyMap;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -22,16 +27,23 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description = {
-            "Starts a grid on this machine and stays with it; Ctrl-C stops it.",
-            "PostgreSQL shards of a primary and two standbys each, and Hazelcast members in JVMs of their own, on"
-                    + " loopback only. Starts again what ends and replaces a primary that fails."
+            "Starts a grid on this machine, and supervises it until you press Ctrl-C.",
+            "Each shard is a PostgreSQL primary with two standbys, and each member runs in its own JVM."
+                    + " All of them listen on loopback only. The command restarts a process that exits, and replaces"
+                    + " a primary that fails.",
+            "With --postgres it starts only the members, in front of an existing PostgreSQL."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./grid up                               in .grid, three members, two shards",
-            "  ./grid up --detach                      returns once the grid is ready",
-            "  ./grid up --dir /tmp/other --members 1  a second grid beside it, on free ports"
+            "  ./grid up                               start three members and two shards in .grid",
+            "  ./grid up --detach                      return as soon as the grid is ready",
+            "  ./grid up --any-map                     make every map durable, with no declaration",
+            "  ./grid up --dir /tmp/other --members 1  start a second grid, on free ports",
+            "  ./grid up --postgres postgresql://admin@db.example.com/shop",
+            "                                          start members in front of that database",
+            "  ./grid up --postgres postgresql://admin@db.example.com/shop --table customers",
+            "                                          serve that table as the map customers"
         })
 final class UpCommand implements Callable<Integer> {
 
@@ -47,21 +59,29 @@ final class UpCommand implements Callable<Integer> {
     @Option(
             names = "--members",
             paramLabel = "N",
-            description = "Hazelcast members, 1 to 20. Default: as last time, else 3.")
+            description = "The number of members, from 1 to 20. Default: the same as last time, or 3.")
     private @Nullable Integer members;
 
     @Option(
             names = "--shards",
             paramLabel = "N",
-            description = "Shards, 1 to 64; fixed once the grid is made. Default: as last time, else 2.")
+            description = "The number of shards, from 1 to 64. You cannot change it later. Default: the same as"
+                    + " last time, or 2.")
     private @Nullable Integer shards;
 
     @Option(
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "512m",
-            description = "Heap of each member, as in -Xmx; './grid size' tells how much. Default: ${DEFAULT-VALUE}")
+            description = "The heap of each member, written as for -Xmx. './grid size' calculates what you"
+                    + " need. Default: ${DEFAULT-VALUE}")
     private String heap = "512m";
+
+    @Option(names = "--any-map", description = AnyMap.HELP)
+    private boolean anyMap;
+
+    @Mixin
+    private PostgresOptions postgres = new PostgresOptions();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -70,8 +90,18 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() {
         Screen screen = Screen.of(spec.commandLine());
         LocalGridConfig config = config();
+        if (!postgres.prepare(config, anyMap, screen)) {
+            return ExitCode.NO.status();
+        }
+        if (anyMap) {
+            new GridFiles(config.directory()).storeUndeclaredMaps();
+        }
         if (detach) {
             return new DetachedUp(config, screen).run();
+        }
+        if (postgres.showsPassword()) {
+            screen.say("The URL holds a password, which other users of this machine can see while this command runs."
+                    + " Later starts need no URL.");
         }
         StopRequest stop = StopRequest.onSignal();
         ExitCode ended = ExitCode.FAILED;
@@ -93,20 +123,48 @@ final class UpCommand implements Callable<Integer> {
     private static void serve(LocalGridConfig config, Screen screen, StopRequest stop) {
         UpProgress progress = new UpProgress(screen);
         try (LocalGrid running = LocalGrid.start(config.withProgress(progress), stop::isMade)) {
-            FailoverWatch failovers = running.shards().watch();
+            FailoverWatch failovers = running.directory().usesExistingPostgres()
+                    ? null
+                    : running.shards().watch();
             GridWatch watch = new GridWatch(running, progress);
             try {
                 progress.ready();
-                new HowToConnect(running.directory().existingState()).print(screen);
+                if (failovers == null) {
+                    screen.printRaw("A write is acknowledged when "
+                            + RunningGrid.in(running.directory())
+                                    .config()
+                                    .durability()
+                                    .promise() + ".");
+                }
+                new HowToConnect(
+                                running.directory().existingState(),
+                                ClusterName.of(running.directory()),
+                                firstUserTable(running))
+                        .print(screen);
                 screen.printRaw(LAST_LINE);
                 stop.await();
                 screen.print("Stopping …");
             } finally {
                 watch.close();
-                failovers.close();
+                if (failovers != null) {
+                    failovers.close();
+                }
             }
         }
         screen.print("Stopped.");
+    }
+
+    private static @Nullable GridMapConfig firstUserTable(LocalGrid running) {
+        try {
+            RunningGrid grid = RunningGrid.in(running.directory());
+            return grid.config().maps().stream()
+                    .filter(GridMapConfig::hasUserTable)
+                    .findFirst()
+                    .map(declared -> grid.map(declared.name()))
+                    .orElse(null);
+        } catch (CommandFailed e) {
+            return null; // A grid that is ready must not stop for the sake of an example.
+        }
     }
 
     private LocalGridConfig config() {
@@ -114,6 +172,12 @@ final class UpCommand implements Callable<Integer> {
                 LocalGridConfig.in(grid.directory().path()).withHeap(heap).withJvmOptions(jvmOptions());
         if (members != null) {
             config = config.withMembers(members);
+        }
+        if (shards != null && (postgres.given() || config.directory().usesExistingPostgres())) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--shards is for servers that ./grid starts. With an existing PostgreSQL, each --postgres of the"
+                            + " first start is one shard.");
         }
         return shards == null ? config : config.withShards(shards);
     }

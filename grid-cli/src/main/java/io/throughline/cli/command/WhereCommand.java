@@ -4,18 +4,29 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
+import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.PartitionPlace;
-import io.throughline.cli.shards.RowCopy;
+import io.throughline.cli.client.ShardLoads;
+import io.throughline.cli.shards.NodeState.Standby;
 import io.throughline.cli.shards.RowLookup;
+import io.throughline.cli.shards.RowLookup.RowCopy;
+import io.throughline.cli.source.Members;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.table.RowSummary;
+import io.throughline.mapstore.table.ScannedRow;
+import io.throughline.mapstore.table.Table;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,25 +37,37 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "where",
         description = {
-            "Shows where a key lives, and its row on every node.",
-            "Its partition, the member that owns it and those that have its copies, its shard, and its row on the"
-                    + " primary and on each standby, read with SQL."
+            "Shows where a key is stored.",
+            "It prints the key's partition and shard, the member that owns it, and the members that hold"
+                    + " its backups. It also reads the key's row from the primary and from each standby, with its expiry time if it has one.",
+            KeyHint.HELP
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {"  ./grid where a", "  ./grid where --map documents d1 --json"})
+        footer = {
+            "  ./grid where a",
+            "  ./grid where --map documents d1 --json",
+            "  ./grid where --map customers long:17"
+        })
 final class WhereCommand implements Callable<Integer> {
 
+    static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
+
     @Mixin
-    private GridOption grid = new GridOption();
+    private RunningGridOption grid = new RunningGridOption();
 
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Option(names = "--map", paramLabel = "MAP", defaultValue = "kv", description = "Default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--map",
+            paramLabel = "MAP",
+            defaultValue = "kv",
+            description = "The name of the map. Default: ${DEFAULT-VALUE}")
     private String map = "kv";
 
-    @Parameters(index = "0", paramLabel = "KEY")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key to look up. It need not exist.")
     private String key = "";
 
     @Spec
@@ -52,27 +75,34 @@ final class WhereCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        RunningGrid running = RunningGrid.in(grid.directory());
-        running.map(map);
+        RunningGrid running = grid.running();
+        Table table = running.table(map);
+        Object parsed = running.key(map, key);
         PartitionPlace place;
         HazelcastInstance client = running.connectForOneOperation();
         try {
-            place = PartitionPlace.of(client, running.state(), key);
+            place = PartitionPlace.of(client, parsed);
         } finally {
             client.getLifecycleService().terminate();
         }
-        RowLookup lookup = new RowLookup(running.config(), running.map(map));
-        String shard = lookup.shardOf(place.partition());
-        Map<String, RowLookup.Found> rows = lookup.rows(running.state(), shard, key);
-        Optional<GridReport.Shard> read = running.map(map).readFrom() == ReadFrom.PRIMARY
-                ? Optional.empty()
-                : StatusCommand.shards(running, true).stream()
-                        .filter(each -> each.name().equals(shard))
-                        .findFirst();
+        RowLookup lookup = new RowLookup(running.config(), table);
+        ShardConfig owner = lookup.shardOf(place.partition());
+        String shard = owner.name();
+        Map<String, RowLookup.Found> rows = lookup.rows(running.source().nodes(owner), key);
+        Optional<ShardStatus> read = Optional.empty();
+        if (table.config().readFrom() != ReadFrom.PRIMARY) {
+            try (Members members = running.members()) {
+                read = Optional.of(GridSurvey.shard(running, owner, ShardLoads.metricsOf(members.pages())));
+            }
+        }
         if (json.wanted()) {
             json.print(toJson(place, shard, rows, read));
         } else {
-            print(Screen.of(spec.commandLine()), place, shard, rows, read);
+            Screen screen = Screen.of(spec.commandLine());
+            print(screen, place, shard, rows, read);
+            if (rows.values().stream().allMatch(found -> found.row().isEmpty())) {
+                KeyHint.say(screen, table, key);
+            }
         }
         return ExitCode.DONE.status();
     }
@@ -83,7 +113,7 @@ final class WhereCommand implements Callable<Integer> {
             PartitionPlace place,
             String shard,
             Map<String, RowLookup.Found> rows,
-            Optional<GridReport.Shard> read) {
+            Optional<ShardStatus> read) {
         screen.print("partition  " + place.partition());
         screen.print("owner      " + place.owner());
         screen.print("copies     " + place.copies());
@@ -101,14 +131,22 @@ final class WhereCommand implements Callable<Integer> {
         });
     }
 
-    private static String text(RowCopy row, String freshness) {
-        String role = row.role().name().toLowerCase(Locale.ROOT);
-        String value = row.tombstone() ? "removed (tombstone)" : row.bytes() + " bytes: " + row.value();
-        return role + freshness + ", written " + row.writtenAt() + ", " + value;
+    private static String text(RowCopy copy, String freshness) {
+        RowSummary row = copy.row();
+        String role = copy.role().name().toLowerCase(Locale.ROOT);
+        String value = row.removed() ? "removed (tombstone)" : row.bytes() + " bytes: " + row.value();
+        String expiry =
+                row.expiresAt() == null ? "" : (row.expired() ? "expired " : "expires ") + text(row.expiresAt()) + ", ";
+        return role + freshness + (row.writtenAt() == null ? "" : ", written " + text(row.writtenAt())) + ", " + expiry
+                + value;
+    }
+
+    private static @Nullable String text(@Nullable Instant time) {
+        return time == null ? null : TIME.format(time);
     }
 
     private ObjectNode toJson(
-            PartitionPlace place, String shard, Map<String, RowLookup.Found> rows, Optional<GridReport.Shard> read) {
+            PartitionPlace place, String shard, Map<String, RowLookup.Found> rows, Optional<ShardStatus> read) {
         ObjectNode root = new ObjectMapper()
                 .createObjectNode()
                 .put("map", map)
@@ -117,23 +155,28 @@ final class WhereCommand implements Callable<Integer> {
                 .put("owner", place.owner())
                 .put("copies", place.copies())
                 .put("shard", shard);
-        read.map(GridReport.Shard::loads).ifPresent(loads -> GridReport.addLoads(root, loads));
+        read.map(ShardStatus::loads).ifPresent(loads -> StatusJson.addLoads(root, loads));
         rows.forEach((node, found) -> {
             ObjectNode entry = root.withArray("rows")
                     .addObject()
                     .put("node", node)
                     .put("present", found.row().isPresent())
                     .put("remark", found.remark());
+            found.row().ifPresent(copy -> entry.put("role", copy.role().name().toLowerCase(Locale.ROOT)));
             found.row()
-                    .ifPresent(row -> entry.put("role", row.role().name().toLowerCase(Locale.ROOT))
-                            .put("partition", row.partition())
-                            .put("writtenAt", row.writtenAt())
-                            .put("tombstone", row.tombstone())
+                    .map(RowCopy::row)
+                    .ifPresent(row -> entry.put(
+                                    "partition",
+                                    row.partition() == ScannedRow.NO_PARTITION ? place.partition() : row.partition())
+                            .put("writtenAt", text(row.writtenAt()))
+                            .put("expiresAt", text(row.expiresAt()))
+                            .put("expired", row.expired())
+                            .put("tombstone", row.removed())
                             .put("bytes", row.bytes())
                             .put("value", row.value()));
             read.ifPresent(loaded -> loaded.standbyNamed(node).ifPresent(standby -> {
-                loaded.standby(standby).ifPresent(state -> entry.put("lagBytes", state.lagBytes()));
-                entry.put("readByMembers", standby.state().readByMembers());
+                loaded.standby(standby).map(Standby::lagBytes).ifPresent(lag -> entry.put("lagBytes", lag));
+                entry.put("readByMembers", standby.readByMembers());
             }));
         });
         return root;

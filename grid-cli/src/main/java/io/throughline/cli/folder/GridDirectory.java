@@ -19,8 +19,16 @@ import java.util.stream.Stream;
  */
 public record GridDirectory(Path path) {
 
-    private static final Set<String> OURS =
-            Set.of("config", "members", "postgres", "grid.json", "grid.json.new", "grid.lock", "up.log");
+    private static final Set<String> OURS = Set.of(
+            "config",
+            "members",
+            "postgres",
+            "postgres.url",
+            "postgres.url.new",
+            "grid.json",
+            "grid.json.new",
+            "grid.lock",
+            "up.log");
 
     public static GridDirectory at(Path folder) {
         return new GridDirectory(folder.toAbsolutePath().normalize());
@@ -44,13 +52,29 @@ public record GridDirectory(Path path) {
         return path.resolve("postgres");
     }
 
+    /** Holds the URLs that {@code up --postgres} was given, without passwords. It exists once their servers are prepared. */
+    public Path postgresUrls() {
+        return path.resolve("postgres.url");
+    }
+
+    /** Becomes {@link #postgresUrls} when the preparation has succeeded. */
+    public Path unpreparedPostgresUrls() {
+        return path.resolve("postgres.url.new");
+    }
+
+    /** Whether {@code up --postgres} made this folder. Such a grid starts, stops and deletes no PostgreSQL server. */
+    public boolean usesExistingPostgres() {
+        return Files.exists(postgresUrls()) || Files.exists(unpreparedPostgresUrls());
+    }
+
     /**
      * Passes also where the first {@code up} did not live to write grid.json.
      *
      * @throws CommandFailed if no grid was ever started in this folder: what is in it is someone else's
      */
     public void requireGrid() {
-        if (!LocalShards.areIn(postgres())) {
+        if (!LocalShards.areIn(postgres()) && !usesExistingPostgres()) {
+            refuseFolderOfInit(ExitCode.NOT_RUNNING);
             existingState();
         }
     }
@@ -92,11 +116,8 @@ public record GridDirectory(Path path) {
      * @throws CommandFailed if it is neither, or can't be written
      */
     public void open() {
+        refuseForeign();
         try {
-            if (Files.exists(path) && !Files.isDirectory(path)) {
-                throw new CommandFailed(
-                        ExitCode.FAILED, path + " is a file, not a folder. Name another with --dir or GRID_DIR.");
-            }
             Files.createDirectories(path);
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, path + " can't be made: " + e, e);
@@ -105,6 +126,19 @@ public record GridDirectory(Path path) {
             throw new CommandFailed(
                     ExitCode.FAILED, path + " can't be written by this user. Name another folder with --dir.");
         }
+        state();
+    }
+
+    /** @throws CommandFailed if the folder exists, and is neither ours nor empty */
+    public void refuseForeign() {
+        if (!Files.exists(path)) {
+            return;
+        }
+        if (!Files.isDirectory(path)) {
+            throw new CommandFailed(
+                    ExitCode.FAILED, path + " is a file, not a folder. Name another with --dir or GRID_DIR.");
+        }
+        refuseFolderOfInit(ExitCode.FAILED);
         List<String> strangers = strangers();
         if (!strangers.isEmpty()) {
             throw new CommandFailed(
@@ -112,7 +146,16 @@ public record GridDirectory(Path path) {
                     path + " holds something that is not a grid's (" + strangers.get(0)
                             + "). Name an empty or a new folder with --dir or GRID_DIR.");
         }
-        state();
+    }
+
+    private void refuseFolderOfInit(ExitCode exitCode) {
+        if (Files.exists(path.resolve("throughline.yaml")) && !Files.exists(stateFile())) {
+            throw new CommandFailed(
+                    exitCode,
+                    path
+                            + " is the configuration of a grid that './grid up' did not make, so up, down, logs and destroy"
+                            + " don't apply to it. 'grid-member --config " + path + "' starts a member of that grid.");
+        }
     }
 
     /** Removes what belongs to the grid, wherever its data is, and the folder if nothing else is in it. */

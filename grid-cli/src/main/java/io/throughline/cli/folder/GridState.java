@@ -22,6 +22,7 @@ import java.util.Optional;
  * not in it, as that changes; it is asked for.
  *
  * @param upPid the process that has written this
+ * @param shards the servers that {@code up} runs; empty for a grid in front of an existing PostgreSQL
  */
 public record GridState(Phase phase, long upPid, List<Member> members, List<Shard> shards) {
 

@@ -2,13 +2,15 @@ package io.throughline.cli.local;
 
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.member.HazelcastYaml;
+import io.throughline.member.config.HazelcastYaml;
+import io.throughline.member.init.AnyMap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -24,7 +26,8 @@ import java.util.stream.Collectors;
 /**
  * Writes the configuration of a grid's members. In throughline.yaml the number of members and the addresses are renewed
  * at each start, between two marks; what stands outside of them is written once and then the user's. So is
- * hazelcast.yaml, but for the address of a member that moves.
+ * hazelcast.yaml, but for the address of a member that moves. In front of an existing PostgreSQL, the addresses of the shards
+ * are the user's too.
  */
 public final class GridFiles {
 
@@ -34,8 +37,11 @@ public final class GridFiles {
     private static final String MAPS = """
 
 
-            # Maps that nobody has declared, such as a misspelt one: refuse them, or keep them in memory, and only there.
+            # Maps that nobody has declared, such as a misspelt one: refuse them, store them, or keep them in memory only.
             undeclared-maps: refuse
+
+            # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
+            whole-map-calls: stored
 
             # The maps that are written through. SELECT value FROM kv.entries …
             maps:
@@ -82,16 +88,72 @@ public final class GridFiles {
                             + " owner's password." + renewed
                             + "migration: {password-file: ../postgres/secrets/throughline_owner.password}\n"
                             + yours.above() + yours.below());
-            if (Files.exists(directory.hazelcastYaml())) {
-                followMoves(members);
-            } else {
-                Files.writeString(
-                        directory.hazelcastYaml(), HazelcastYaml.forMembers(members, directory.throughlineYaml()));
-            }
-            Files.writeString(clientYaml(), HazelcastYaml.forClientsOf(members));
+            writeHazelcastFiles(members);
         } catch (IOException e) {
-            throw new CommandFailed(ExitCode.FAILED, directory.config() + " can't be written: " + e, e);
+            throw unwritable(e);
         }
+    }
+
+    /**
+     * Sets {@code undeclared-maps: store} for the next start, also of a grid that does not exist yet.
+     *
+     * @throws CommandFailed if the grid is running
+     */
+    public void storeUndeclaredMaps() {
+        directory.open();
+        FolderLock lock = FolderLock.take(directory);
+        try {
+            Files.createDirectories(directory.config());
+            Path settings = directory.throughlineYaml();
+            replace(settings, AnyMap.setIn(Files.exists(settings) ? decoded(settings) : BEGIN + "\n" + END + MAPS));
+        } catch (IOException e) {
+            throw unwritable(e);
+        } finally {
+            lock.close();
+        }
+    }
+
+    /** Turns a throughline.yaml as {@code grid-member init} writes it into one whose number of members {@code up} renews. */
+    void adopt(int members) throws IOException {
+        Path settings = directory.throughlineYaml();
+        String yaml = decoded(settings);
+        renewMembers(
+                members,
+                yaml.contains(END)
+                        ? yoursIn(settings)
+                        : new Yours("", "\n\n" + yaml.replaceFirst("(?m)^members: .*\n", "")));
+    }
+
+    /** Renews the files of a grid in front of an existing PostgreSQL. */
+    void writeMembers(List<String> members) {
+        Path settings = directory.throughlineYaml();
+        try {
+            new GridConfigReader().read(settings);
+            renewMembers(members.size(), yoursIn(settings));
+            writeHazelcastFiles(members);
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private void renewMembers(int members, Yours yours) throws IOException {
+        replace(
+                directory.throughlineYaml(),
+                yours.above() + BEGIN + "\nmembers: " + members + "\n" + END + yours.below());
+    }
+
+    private void writeHazelcastFiles(List<String> members) throws IOException {
+        if (Files.exists(directory.hazelcastYaml())) {
+            followMoves(members);
+        } else {
+            Files.writeString(
+                    directory.hazelcastYaml(), HazelcastYaml.forMembers(members, directory.throughlineYaml()));
+        }
+        Files.writeString(clientYaml(), ClusterName.setIn(HazelcastYaml.forClientsOf(members), directory));
+    }
+
+    private CommandFailed unwritable(IOException e) {
+        return new CommandFailed(ExitCode.FAILED, directory.config() + " can't be written: " + e, e);
     }
 
     /** Applications and added members find the grid by hazelcast.yaml, and at an old address may find another grid. */
@@ -122,14 +184,16 @@ public final class GridFiles {
     /** What stands outside of the marks. */
     private record Yours(String above, String below) {}
 
-    private static Yours yoursIn(Path file) throws IOException {
+    private Yours yoursIn(Path file) throws IOException {
         String text = decoded(file);
         int end = text.indexOf(END);
         if (end < 0) {
             throw new CommandFailed(
                     ExitCode.FAILED,
                     file + " has lost the line '" + END + "', before which ./grid writes the addresses. Put it"
-                            + " back, or remove the file to have it made anew.");
+                            + (directory.usesExistingPostgres()
+                                    ? " back after the line 'members:'."
+                                    : " back, or remove the file to have it made anew."));
         }
         return new Yours(text.substring(0, Math.max(0, text.indexOf(BEGIN))), text.substring(end + END.length()));
     }

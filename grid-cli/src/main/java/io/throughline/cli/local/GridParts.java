@@ -9,14 +9,24 @@ import io.throughline.localpostgres.Shard;
 import io.throughline.localpostgres.internal.PortClaims;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** What a grid on this machine consists of. */
+/**
+ * What a grid on this machine consists of.
+ *
+ * @param shards null for a grid in front of an existing PostgreSQL
+ */
 public record GridParts(
-        GridDirectory directory, FolderLock lock, PortClaims claims, LocalShards shards, RunningMembers members) {
+        GridDirectory directory,
+        FolderLock lock,
+        PortClaims claims,
+        @Nullable LocalShards shards,
+        RunningMembers members) {
 
     /** Writes grid.json if it isn't what it says already. */
     public void remember(Phase phase) {
-        GridState state = new GridState(phase, ProcessHandle.current().pid(), members.states(), nodes(shards.shards()));
+        List<GridState.Shard> nodes = shards == null ? List.of() : nodes(shards.shards());
+        GridState state = new GridState(phase, ProcessHandle.current().pid(), members.states(), nodes);
         if (!directory.state().filter(state::equals).isPresent()) {
             state.write(directory.stateFile());
         }
@@ -40,7 +50,7 @@ public record GridParts(
         List<Runnable> steps = List.of(
                 () -> remember(Phase.STOPPING),
                 members::stopAll,
-                shards::close,
+                this::stopShards,
                 () -> remember(Phase.STOPPED),
                 claims::close,
                 lock::close);
@@ -56,6 +66,12 @@ public record GridParts(
             RuntimeException first = failures.get(0);
             failures.stream().skip(1).forEach(first::addSuppressed);
             throw first;
+        }
+    }
+
+    private void stopShards() {
+        if (shards != null) {
+            shards.close();
         }
     }
 }

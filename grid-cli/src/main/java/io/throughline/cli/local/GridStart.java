@@ -7,6 +7,7 @@ import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.cli.folder.GridState.Phase;
+import io.throughline.localmembers.MemberNotReadyException;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.LocalShards;
@@ -15,8 +16,9 @@ import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
-import io.throughline.member.MemberNotReadyException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -60,13 +62,13 @@ public final class GridStart {
         directory.open();
         FolderLock lock = FolderLock.take(directory);
         undo.push(lock::close);
+        refuseUnprepared();
         PortClaims claims = new PortClaims();
         undo.push(claims::close);
         rewriteState(state -> state.startingBy(ProcessHandle.current().pid()));
         stopLeftOvers();
         undo.push(() -> rewriteState(GridState::stopped));
-        LocalShards shards = startShards();
-        undo.push(shards::close);
+        LocalShards shards = directory.usesExistingPostgres() ? null : startShards();
         for (int left = MOST_MOVES; ; left--) {
             RunningMembers members = new RunningMembers(config, ports(claims));
             try {
@@ -75,7 +77,7 @@ public final class GridStart {
                 members.stopAll();
                 // A member of another grid on one's port ends whoever asks it to be let in, before that one is even
                 // started.
-                boolean taken = e.exitStatus().orElse(0) == io.throughline.member.ExitCode.PORT_IN_USE.status()
+                boolean taken = e.exitStatus().orElse(0) == io.throughline.member.process.ExitCode.PORT_IN_USE.status()
                         || claims.anyInUse();
                 if (left == 0 || !taken) {
                     throw e;
@@ -86,11 +88,25 @@ public final class GridStart {
         }
     }
 
+    private void refuseUnprepared() {
+        if (Files.exists(directory.unpreparedPostgresUrls())) {
+            throw new CommandFailed(
+                    ExitCode.FAILED,
+                    "'./grid up --postgres' has not finished preparing the servers of the grid in " + directory
+                            + ". Run it again, or remove the folder with './grid destroy'.");
+        }
+    }
+
     private GridParts start(GridParts parts) {
         GridFiles files = new GridFiles(directory);
-        files.write(parts.shards(), parts.members().addresses());
+        LocalShards shards = parts.shards();
+        if (shards == null) {
+            files.writeMembers(parts.members().addresses());
+        } else {
+            files.write(shards, parts.members().addresses());
+        }
         parts.remember(Phase.STARTING);
-        migrate(files);
+        migrate(shards == null ? directory.throughlineYaml() : files.migrationYaml());
         undo.push(parts.members()::stopAll);
         startMembers(parts.members());
         parts.remember(Phase.RUNNING);
@@ -110,10 +126,12 @@ public final class GridStart {
 
     /** Also when all is to be stopped: shards that an earlier up has left running can only be stopped once they are ours. */
     private LocalShards startShards() {
-        return LocalShards.start(LocalShardsConfig.in(directory.postgres())
+        LocalShards shards = LocalShards.start(LocalShardsConfig.in(directory.postgres())
                 .withShards(config.shards())
                 .withStopAtExit(false)
                 .withProgress(config.progress()));
+        undo.push(shards::close);
+        return shards;
     }
 
     /** Those of the last time where they are free. */
@@ -133,10 +151,10 @@ public final class GridStart {
         return ports;
     }
 
-    private void migrate(GridFiles files) {
+    private void migrate(Path settings) {
         goOn();
         tell("", "bringing the schema up to date");
-        Throughline.open(files.migrationYaml()).close();
+        Throughline.open(settings).close();
     }
 
     private void startMembers(RunningMembers members) {

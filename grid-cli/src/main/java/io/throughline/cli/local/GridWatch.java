@@ -1,8 +1,8 @@
 package io.throughline.cli.local;
 
 import io.throughline.cli.LocalGrid;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Progress;
-import io.throughline.member.MemberProcess;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;

@@ -4,7 +4,7 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.MemberProcesses;
-import io.throughline.member.ProcessIdentity;
+import io.throughline.localmembers.ProcessIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,11 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.LocalGridConfig;
 import io.throughline.cli.folder.GridState;
-import io.throughline.member.JvmFlags;
-import io.throughline.member.MemberNotReadyException;
-import io.throughline.member.MemberProcess;
-import io.throughline.member.MemberProcessBuilder;
-import io.throughline.member.MemberState;
+import io.throughline.localmembers.MemberNotReadyException;
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localmembers.MemberProcessBuilder;
+import io.throughline.localmembers.MemberState;
+import io.throughline.mapstore.internal.JvmFlags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,11 +39,11 @@ public final class RunningMembers {
     private static final long LOOK_EVERY_NANOS = 20_000_000L;
     private static final int MOST_RESTARTS = 3;
     private static final Set<Integer> REFUSALS = Stream.of(
-                    io.throughline.member.ExitCode.USAGE,
-                    io.throughline.member.ExitCode.START_REFUSED,
-                    io.throughline.member.ExitCode.PORT_IN_USE,
-                    io.throughline.member.ExitCode.CONFIG)
-            .map(io.throughline.member.ExitCode::status)
+                    io.throughline.member.process.ExitCode.USAGE,
+                    io.throughline.member.process.ExitCode.START_REFUSED,
+                    io.throughline.member.process.ExitCode.PORT_IN_USE,
+                    io.throughline.member.process.ExitCode.CONFIG)
+            .map(io.throughline.member.process.ExitCode::status)
             .collect(Collectors.toSet());
 
     private final LocalGridConfig config;
@@ -204,6 +204,9 @@ public final class RunningMembers {
             builder.sharedArchive(Path.of(archive));
         }
         config.jvmOptions().forEach(builder::jvmOption);
+        if (config.directory().usesExistingPostgres()) {
+            builder.environment("PGPASSWORD", ""); // It may be the administrator's.
+        }
         config.site().furnish(index + 1, builder);
         MemberProcess member = builder.start();
         processes.put(index, member);

@@ -1,16 +1,20 @@
 package io.throughline.cli.shards;
 
+import io.throughline.mapstore.admin.Poolers;
+import io.throughline.mapstore.admin.Primaries;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.DatabaseConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.SessionSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Connections that only read, with the role that the members have. Stateless. */
@@ -25,12 +29,12 @@ public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits)
 
     /** To one node, whatever it is to its shard. */
     public Connection node(HostAndPort host, int answerSeconds) throws SQLException {
-        return open(List.of(host), "any", answerSeconds);
+        return seeingAllRows(source(host, answerSeconds).getConnection());
     }
 
     /** To whichever host is primary now. */
     public Connection primary(ShardConfig shard, int answerSeconds) throws SQLException {
-        return open(shard.hosts(), "primary", answerSeconds);
+        return seeingAllRows(Primaries.connect(shard, host -> source(host, answerSeconds)));
     }
 
     /** Waits for a primary while a shard has none, as in a failover. */
@@ -40,7 +44,9 @@ public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits)
             try {
                 return primary(shard, answerSeconds);
             } catch (SQLException e) {
-                if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+                if (ServerErrors.isLasting(e)
+                        || System.nanoTime() - deadline > 0
+                        || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
@@ -48,16 +54,25 @@ public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits)
         }
     }
 
-    private Connection open(List<HostAndPort> hosts, String which, int answerSeconds) throws SQLException {
+    /** With row_security off, a policy that would hide rows raises an error instead, so no export is short without a word. */
+    private static Connection seeingAllRows(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET row_security = off; " + SessionSettings.OF_DOCUMENTS);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    private DataSource source(HostAndPort host, int answerSeconds) {
         PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setServerNames(hosts.stream().map(HostAndPort::host).toArray(String[]::new));
-        source.setPortNumbers(hosts.stream().mapToInt(HostAndPort::port).toArray());
+        source.setServerNames(new String[] {host.hostInUrl()});
+        source.setPortNumbers(new int[] {host.port()});
         source.setDatabaseName(database.name());
         source.setUser(database.credentials().user());
-        source.setPassword(database.credentials().password().value());
+        source.setPassword(database.credentials().password().current());
         source.setApplicationName("throughline grid");
-        source.setTargetServerType(which);
-        source.setHostRecheckSeconds(0);
         source.setConnectTimeout(CONNECT_SECONDS);
         source.setSocketTimeout(answerSeconds);
         source.setReadOnly(true);
@@ -66,6 +81,6 @@ public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits)
         if (rootCertificate != null) {
             source.setSslRootCert(rootCertificate.toString());
         }
-        return source.getConnection();
+        return Poolers.sessionsOnly(source);
     }
 }

@@ -1,9 +1,9 @@
 package io.throughline.cli.shards;
 
-import io.throughline.cli.folder.GridState;
 import io.throughline.cli.shards.NodeState.Role;
-import io.throughline.mapstore.config.HostAndPort;
-import io.throughline.mapstore.internal.Inspection;
+import io.throughline.cli.source.ShardNode;
+import io.throughline.mapstore.admin.Inspection;
+import io.throughline.mapstore.config.GridConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,25 +18,20 @@ public final class NodeProbe {
 
     private static final int ANSWER_SECONDS = 3;
 
+    private final GridConfig config;
     private final NodeConnections connections;
 
-    public NodeProbe(NodeConnections connections) {
-        this.connections = connections;
-    }
-
-    public static HostAndPort host(GridState.Node node) {
-        int colon = node.address().lastIndexOf(':');
-        return new HostAndPort(
-                node.address().substring(0, colon),
-                Integer.parseInt(node.address().substring(colon + 1)));
+    public NodeProbe(GridConfig config) {
+        this.config = config;
+        this.connections = NodeConnections.of(config);
     }
 
     /** In the order of the nodes. */
-    public List<NodeState> ask(List<GridState.Node> nodes) {
+    public List<NodeState> ask(List<ShardNode> nodes) {
         ExecutorService pool = Executors.newFixedThreadPool(Math.max(1, nodes.size()));
         try {
             List<Future<NodeState>> answers = new ArrayList<>();
-            for (GridState.Node node : nodes) {
+            for (ShardNode node : nodes) {
                 answers.add(pool.submit(() -> askOne(node)));
             }
             List<NodeState> states = new ArrayList<>();
@@ -54,19 +49,19 @@ public final class NodeProbe {
         }
     }
 
-    private NodeState askOne(GridState.Node node) {
-        try (Connection connection = connections.node(host(node), ANSWER_SECONDS)) {
-            Role role = NodeStatements.role(connection);
-            return new NodeState(
-                    node.name(),
-                    node.address(),
-                    role,
-                    role == Role.PRIMARY ? NodeStatements.standbys(connection) : List.of(),
-                    role == Role.PRIMARY ? Inspection.ofWrites(node.name(), connection) : List.of(),
-                    role == Role.STANDBY && NodeStatements.isReadByMembers(connection),
-                    "");
+    private NodeState askOne(ShardNode node) {
+        try (Connection connection = connections.node(node.host(), ANSWER_SECONDS)) {
+            if (NodeStatements.role(connection) == Role.STANDBY) {
+                return NodeState.standby(
+                        node, NodeStatements.streamsAs(connection), NodeStatements.isReadByMembers(connection));
+            }
+            return NodeState.primary(
+                    node,
+                    NodeStatements.startedAt(connection),
+                    NodeStatements.standbys(connection),
+                    Inspection.ofWrites(node.name(), connection, config));
         } catch (SQLException e) {
-            return NodeState.down(node.name(), node.address(), String.valueOf(e.getMessage()));
+            return NodeState.failed(node, e);
         }
     }
 }

@@ -1,25 +1,31 @@
 package io.throughline.cli.shards;
 
+import io.throughline.cli.source.ShardNode;
 import io.throughline.mapstore.internal.Finding;
+import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node as it answers.
  *
- * @param name such as {@code shard-1/node-2}
- * @param address {@code host:port}
- * @param standbys what a primary says of those that stream from it
- * @param faults of a primary: why it takes no writes, or why they aren't safe there
+ * @param startedAt when a primary started, which tells two servers from one with two addresses
+ * @param standbys the physical standbys that stream from a primary
+ * @param findings of a primary: why it takes no writes, or why they aren't safe there
+ * @param streamsAs the name by which a standby is connected; empty if it isn't, and null if the members' role can't see that
  * @param readByMembers whether members have connections to this standby, for rows that they miss
+ * @param refuses whether it counts as down although it runs, because it answered with an error
  * @param reason why it is down, else empty
  */
 public record NodeState(
-        String name,
-        String address,
+        ShardNode node,
         Role role,
+        String startedAt,
         List<Standby> standbys,
-        List<Finding> faults,
+        List<Finding> findings,
+        @Nullable String streamsAs,
         boolean readByMembers,
+        boolean refuses,
         String reason) {
 
     /** What it is to its shard, by its own word. */
@@ -30,11 +36,15 @@ public record NodeState(
     }
 
     /**
-     * @param node the name under which it streams, without the shard
+     * @param name its {@code application_name}
      * @param sync its {@code sync_state} in pg_stat_replication
-     * @param lagBytes of WAL that it hasn't replayed
+     * @param lagBytes of WAL that it hasn't replayed; null if the primary's WAL functions fail
      */
-    public record Standby(String node, boolean streaming, String sync, long lagBytes) {
+    public record Standby(
+            String name,
+            boolean streaming,
+            String sync,
+            @Nullable Long lagBytes) {
 
         public boolean synchronous() {
             return streaming && (sync.equals("quorum") || sync.equals("sync"));
@@ -43,15 +53,27 @@ public record NodeState(
 
     public NodeState {
         standbys = List.copyOf(standbys);
-        faults = List.copyOf(faults);
+        findings = List.copyOf(findings);
     }
 
-    static NodeState down(String name, String address, String reason) {
-        return new NodeState(name, address, Role.DOWN, List.of(), List.of(), false, reason);
+    public static NodeState primary(ShardNode node, String startedAt, List<Standby> standbys, List<Finding> findings) {
+        return new NodeState(node, Role.PRIMARY, startedAt, standbys, findings, "", false, false, "");
+    }
+
+    public static NodeState standby(ShardNode node, @Nullable String streamsAs, boolean readByMembers) {
+        return new NodeState(node, Role.STANDBY, "", List.of(), List.of(), streamsAs, readByMembers, false, "");
+    }
+
+    public static NodeState failed(ShardNode node, SQLException failure) {
+        return down(node, ServerErrors.isRefusal(failure), ServerErrors.explain(failure));
     }
 
     /** Of a grid that was stopped in order. */
-    public static NodeState stopped(String name, String address) {
-        return down(name, address, "it is stopped");
+    public static NodeState stopped(ShardNode node) {
+        return down(node, false, "it is stopped");
+    }
+
+    private static NodeState down(ShardNode node, boolean refuses, String reason) {
+        return new NodeState(node, Role.DOWN, "", List.of(), List.of(), "", false, refuses, reason);
     }
 }

@@ -2,54 +2,47 @@ package io.throughline.cli.shards;
 
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.shards.NodeState.Standby;
+import io.throughline.mapstore.admin.Inspection;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** What commands ask a node, in SQL. Stateless. */
+/** Asks a PostgreSQL server about its role and its replication. Stateless. */
 public final class NodeStatements {
 
     private static final String ROLE = "SELECT pg_is_in_recovery()";
 
-    /** A standby streams under its node's name, with underscores. */
     private static final String STANDBYS = """
-            SELECT replace(application_name, '_', '-'), state = 'streaming', sync_state,
-                   coalesce(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn), 0)::bigint
-            FROM pg_stat_replication
-            WHERE sync_state IS NOT NULL
+            SELECT application_name, state = 'streaming', sync_state, %s
+            FROM pg_stat_replication AS sender
+            WHERE sync_state IS NOT NULL AND %s
             ORDER BY 1""";
+
+    private static final String LAG = "(pg_current_wal_lsn() - replay_lsn)::bigint";
+
+    /** The view has no row while a standby is not connected, and a row without values for a role outside pg_read_all_stats. */
+    private static final String RECEIVER = """
+            SELECT conninfo, coalesce(nullif(current_setting('cluster_name'), ''), 'walreceiver') FROM pg_stat_wal_receiver""";
+
+    /**
+     * The receiver shows every option of its connection as {@code keyword=value}, without quotes, in libpq's order
+     * ({@code libpqrcv_get_conninfo}). The fallback is cluster_name, or else "walreceiver", and counts if there is no other name.
+     */
+    private static final Pattern APPLICATION_NAME =
+            Pattern.compile(" (?:fallback_)?application_name=(.*?)(?= [a-z_]+=|$)");
 
     /** They stay connected to standbys for that alone. */
     private static final String MEMBERS = """
             SELECT count(*) > 0 FROM pg_stat_activity
             WHERE application_name = 'throughline member' AND datname = current_database()""";
 
-    private static final String ROW = """
-            SELECT partition, coalesce(octet_length(%1$s), 0), to_char(written_at AT TIME ZONE 'UTC',
-                   'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'), value IS NULL, coalesce(left(%2$s, 200), ''), pg_is_in_recovery()
-            FROM %3$s
-            WHERE key = ?""";
-
-    private static final String SHARD = "SELECT shard FROM throughline.shard_map WHERE ? = ANY (partitions)";
-
     private NodeStatements() {}
-
-    static String shardOf(Connection connection, int partition) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(SHARD)) {
-            statement.setInt(1, partition);
-            try (ResultSet row = statement.executeQuery()) {
-                if (!row.next()) {
-                    throw new SQLException("shard_map has no shard for partition " + partition);
-                }
-                return row.getString(1);
-            }
-        }
-    }
 
     public static Role role(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
@@ -59,15 +52,60 @@ public final class NodeStatements {
         }
     }
 
-    static List<Standby> standbys(Connection connection) throws SQLException {
-        List<Standby> standbys = new ArrayList<>();
+    static String startedAt(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(STANDBYS)) {
+                ResultSet row = statement.executeQuery("SELECT pg_postmaster_start_time()::text")) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+
+    /** Returns as much as the server tells: the standbys with their lag, without it, or none. */
+    static List<Standby> standbys(Connection primary) throws SQLException {
+        for (String lag : List.of(LAG, "NULL::bigint")) {
+            try {
+                return standbys(primary, lag);
+            } catch (SQLException e) {
+                if (!ServerErrors.isNotAvailable(e)) {
+                    throw e;
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private static List<Standby> standbys(Connection primary, String lag) throws SQLException {
+        List<Standby> standbys = new ArrayList<>();
+        try (Statement statement = primary.createStatement();
+                ResultSet rows = statement.executeQuery(STANDBYS.formatted(lag, Inspection.isStandby()))) {
             while (rows.next()) {
-                standbys.add(new Standby(rows.getString(1), rows.getBoolean(2), rows.getString(3), rows.getLong(4)));
+                standbys.add(new Standby(
+                        rows.getString(1), rows.getBoolean(2), rows.getString(3), rows.getObject(4, Long.class)));
             }
         }
         return standbys;
+    }
+
+    /** Returns the name by which a standby is connected to its primary; empty if it isn't, and null if the server does not tell. */
+    static @Nullable String streamsAs(Connection standby) throws SQLException {
+        try (Statement statement = standby.createStatement();
+                ResultSet row = statement.executeQuery(RECEIVER)) {
+            if (!row.next()) {
+                return "";
+            }
+            String conninfo = row.getString(1);
+            if (conninfo == null) {
+                return null;
+            }
+            // After a switch to a new timeline it lacks the name that the receiver falls back on.
+            Matcher name = APPLICATION_NAME.matcher(conninfo);
+            return name.find() ? name.group(1) : row.getString(2);
+        } catch (SQLException e) {
+            if (ServerErrors.isNotAvailable(e)) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     static boolean isReadByMembers(Connection standby) throws SQLException {
@@ -76,31 +114,5 @@ public final class NodeStatements {
             row.next();
             return row.getBoolean(1);
         }
-    }
-
-    /**
-     * @param table as it stands in SQL
-     * @param binary whether the value is bytea, which is shown as Base64
-     */
-    public static Optional<RowCopy> row(Connection connection, String table, boolean binary, String key)
-            throws SQLException {
-        String bytes = binary ? "value" : "value::text";
-        String text = binary ? "encode(value, 'base64')" : "value::text";
-        try (PreparedStatement statement = connection.prepareStatement(ROW.formatted(bytes, text, table))) {
-            statement.setString(1, key);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? Optional.of(copy(row)) : Optional.empty();
-            }
-        }
-    }
-
-    private static RowCopy copy(ResultSet row) throws SQLException {
-        return new RowCopy(
-                row.getBoolean(6) ? Role.STANDBY : Role.PRIMARY,
-                row.getInt(1),
-                row.getLong(2),
-                row.getString(3),
-                row.getBoolean(4),
-                row.getString(5));
     }
 }

@@ -30,7 +30,7 @@ public final class NodeVisits<T> {
      * @param seen the primary first
      * @param missed nodes that could not be looked at, with the reason
      */
-    public record Outcome<T>(Map<HostAndPort, T> seen, Map<HostAndPort, String> missed) {}
+    public record Answers<T>(Map<HostAndPort, T> seen, Map<HostAndPort, String> missed) {}
 
     private final NodeConnections connections;
     private final ShardConfig shard;
@@ -47,7 +47,7 @@ public final class NodeVisits<T> {
         this.deadlineNanos = deadlineNanos;
     }
 
-    public Outcome<T> run() throws InterruptedException {
+    public Answers<T> run() throws InterruptedException {
         Optional<ReplicationPosition> position = Optional.empty();
         while (true) {
             if (position.isEmpty()) {
@@ -57,7 +57,7 @@ public final class NodeVisits<T> {
                 visitStandbys(position.get());
             }
             if (seen.size() == shard.hosts().size() || System.nanoTime() - deadlineNanos > 0) {
-                return new Outcome<>(seen, missed);
+                return new Answers<>(seen, missed);
             }
             Thread.sleep(PAUSE.toMillis());
         }

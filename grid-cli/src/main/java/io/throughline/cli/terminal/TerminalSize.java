@@ -1,8 +1,5 @@
 package io.throughline.cli.terminal;
 
-import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,17 +13,9 @@ public record TerminalSize(int columns, int lines) {
 
     /** Asked anew each time, as windows change. */
     public static TerminalSize now() {
-        try {
-            Process stty = new ProcessBuilder("stty", "size")
-                    .redirectInput(new File("/dev/tty"))
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            Matcher size = SIZE.matcher(new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
-            return size.matches()
-                    ? new TerminalSize(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1)))
-                    : USUAL;
-        } catch (IOException noTerminal) {
-            return USUAL;
-        }
+        Matcher size = SIZE.matcher(Stty.run("size").orElse(""));
+        return size.matches()
+                ? new TerminalSize(Integer.parseInt(size.group(2)), Integer.parseInt(size.group(1)))
+                : USUAL;
     }
 }

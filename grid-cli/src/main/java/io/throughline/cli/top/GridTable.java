@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,10 +38,11 @@ public final class GridTable {
     }
 
     private static final int WIDE = 115;
+    private static final int NAME_WIDTH = 11;
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     private static final List<Column> MEMBER = List.of(
-            new Column("member", -11, member -> member.path("name").asText()),
+            new Column("member", -NAME_WIDTH, GridTable::memberName),
             new Column("state", -9, member -> member.path("state").asText()),
             new Column("puts/s", 6, now("puts", 0)),
             new Column("gets/s", 7, now("gets", 0)),
@@ -61,10 +63,7 @@ public final class GridTable {
             new Column("shard", -11, shard -> shard.path("name").asText()),
             new Column("writes", -9, shard -> shard.path("writable").asBoolean() ? "taken" : "none"),
             new Column("primary", -24, shard -> shard.path("primary").asText()),
-            new Column(
-                    "standbys",
-                    8,
-                    shard -> Integer.toString(shard.path("standbys").size())),
+            new Column("standbys", 8, GridTable::standbys),
             new Column("behind", 9, GridTable::behind));
 
     private final JsonNode grid;
@@ -93,6 +92,7 @@ public final class GridTable {
                 grid.path("members"),
                 member -> member.path("state").asText().equals("ready"));
         table.rows(SHARD, grid.path("shards"), shard -> shard.path("writable").asBoolean());
+        table.changeFeeds();
         table.refusals();
         table.events(height - table.lines.size() - 1);
         return table.lines;
@@ -112,6 +112,12 @@ public final class GridTable {
                 grid.path("name").asText() + "  " + time(grid) + "  " + ready + " of " + members + " members ready, "
                         + writable + " of " + shards + " shards take writes",
                 ready == members && writable == shards ? Mood.WELL : Mood.UNWELL);
+        if (grid.has("promise")) {
+            addWrapped(
+                    "durability " + grid.path("durability").asText() + ": a write is safe when "
+                            + grid.path("promise").asText(),
+                    Mood.PLAIN);
+        }
         add(
                 String.format(
                         Locale.ROOT,
@@ -153,10 +159,42 @@ public final class GridTable {
                             .collect(Collectors.joining(" ")),
                     well ? Mood.PLAIN : Mood.UNWELL);
             String reason = row.path("reason").asText();
-            if (!well && !reason.isEmpty()) {
+            if (!reason.isEmpty()) { // Of a shard that takes writes, it is a warning.
                 add("  " + reason, Mood.UNWELL);
             }
         }
+    }
+
+    /** Shows each shard's feed with the largest lag and the summed counts of all members. */
+    private void changeFeeds() {
+        Map<String, List<JsonNode>> byShard = members()
+                .filter(GridTable::answers)
+                .flatMap(member -> member.path("changeFeeds").valueStream())
+                .collect(Collectors.groupingBy(feed -> feed.path("shard").asText(), TreeMap::new, Collectors.toList()));
+        byShard.forEach((shard, feeds) -> {
+            long mismatches = feeds.stream()
+                    .mapToLong(feed -> feed.path("mismatches").asLong())
+                    .sum();
+            add(
+                    String.format(
+                            Locale.ROOT,
+                            "change feed of %s: lag %.1f s, leases ended: %d, mismatches: %d",
+                            shard,
+                            feeds.stream()
+                                    .mapToDouble(feed -> feed.path("lagSeconds").asDouble())
+                                    .max()
+                                    .orElse(0),
+                            feeds.stream()
+                                    .mapToLong(feed -> feed.path("leasesEnded").asLong())
+                                    .sum(),
+                            mismatches),
+                    mismatches == 0 ? Mood.PLAIN : Mood.UNWELL);
+            feeds.stream()
+                    .map(feed -> feed.path("problem").asText())
+                    .filter(problem -> !problem.isEmpty())
+                    .distinct()
+                    .forEach(problem -> addWrapped("  " + problem, Mood.UNWELL));
+        });
     }
 
     private void refusals() {
@@ -182,12 +220,15 @@ public final class GridTable {
         }
         add("", Mood.PLAIN);
         add("latest events", Mood.HEAD);
+        int kinds = events.valueStream()
+                .mapToInt(event -> event.path("kind").asText().length())
+                .reduce(10, Math::max);
         IntStream.range(0, Math.min(events.size(), room - 2))
                 .mapToObj(back -> events.path(events.size() - 1 - back))
                 .forEach(event -> add(
                         String.format(
                                 Locale.ROOT,
-                                "%s %-10s %s %s",
+                                "%s %-" + kinds + "s %s %s",
                                 time(event),
                                 event.path("kind").asText(),
                                 event.path("subject").asText(),
@@ -199,7 +240,23 @@ public final class GridTable {
         lines.add(new Line(cut(text.stripTrailing(), width), mood));
     }
 
+    private void addWrapped(String text, Mood mood) {
+        int end = text.length() <= width ? -1 : text.lastIndexOf(' ', width);
+        if (end <= 2) {
+            add(text, mood);
+        } else {
+            add(text.substring(0, end), mood);
+            addWrapped(" " + text.substring(end), mood);
+        }
+    }
+
     /** A text of others may have what would move the cursor. */
+    /** Compose and Kubernetes give all members the same long prefix, so a name that doesn't fit keeps its end. */
+    private static String memberName(JsonNode member) {
+        String name = member.path("name").asText();
+        return name.length() <= NAME_WIDTH ? name : "…" + name.substring(name.length() - NAME_WIDTH + 1);
+    }
+
     private static String cut(String text, int width) {
         String plain = text.replaceAll("\\p{Cntrl}", " ");
         return plain.length() <= width ? plain : plain.substring(0, width - 1) + "…";
@@ -221,9 +278,14 @@ public final class GridTable {
         return latest().mapToDouble(sample -> sample.path(field).asDouble()).sum();
     }
 
-    /** What clients tell, every member hears: one may have missed some. */
+    /** Every member hears what clients report. One that has just started takes a client's whole total as new, so the oldest is asked. */
     private long heard(String field) {
-        return latest().mapToLong(sample -> sample.path(field).asLong()).max().orElse(0);
+        return members()
+                .filter(GridTable::answers)
+                .max(Comparator.comparingLong(
+                        member -> member.path("uptimeMillis").asLong()))
+                .map(member -> sample(member).path(field).asLong())
+                .orElse(0L);
     }
 
     /** What a member did last is no news of one that has gone. */
@@ -267,12 +329,22 @@ public final class GridTable {
                 : "-";
     }
 
+    private static String standbys(JsonNode shard) {
+        return shard.path("replicationVisible").asBoolean(true)
+                ? Integer.toString(shard.path("standbys").size())
+                : "-";
+    }
+
+    /** Members report a lag that they can't see as -1. */
     private static String behind(JsonNode shard) {
         long bytes = shard.path("standbys")
                 .valueStream()
                 .mapToLong(standby -> standby.path("lagBytes").asLong())
                 .max()
-                .orElse(0);
+                .orElse(-1);
+        if (bytes < 0) {
+            return "-";
+        }
         return bytes < 10_000 ? bytes + " B" : bytes / 1_000 + " kB";
     }
 }

@@ -1,6 +1,8 @@
 package io.throughline.cli.transfer;
 
+import io.throughline.cli.transfer.CsvOptions.ExpiryColumn;
 import io.throughline.cli.transfer.LineReader.Line;
+import io.throughline.mapstore.config.TableShape;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,18 +18,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param names of all columns
  * @param key from 0
- * @param value from 0
+ * @param value from 0; -1 if the columns together make the value
+ * @param expiry from 0; -1 if the file has no column of expiry times
  * @param escapes as in {@link CsvOptions}
  * @param origin which export writes this header, if any does
+ * @param columns null if the file has a value column
  */
 record CsvHeader(
         char separator,
         List<CsvField> names,
         int key,
         int value,
+        int expiry,
         CsvPadding padding,
         @Nullable Boolean escapes,
-        Origin origin) {
+        Origin origin,
+        @Nullable CsvColumns columns) {
 
     enum Origin {
         /** The file begins with exactly the bytes that a CSV export of every release begins with. */
@@ -59,7 +65,10 @@ record CsvHeader(
             Line whole = Boolean.TRUE.equals(options.escapes()) ? line : whole(line, lines, separators);
             Optional<CsvHeader> header = separators.stream()
                     .flatMap(separator -> of(whole, separator, options).stream())
-                    .findFirst();
+                    .findFirst()
+                    .or(() -> separators.stream()
+                            .flatMap(separator -> ofColumns(whole, separator, options).stream())
+                            .findFirst());
             if (header.isPresent()) {
                 above.forEach(title -> refuseEntry(title, whole, header.get().separator()));
                 return header.get().padded(lines);
@@ -93,6 +102,11 @@ record CsvHeader(
         return origin == Origin.SPREADSHEET_EXPORT ? SpreadsheetText.unmarked(cell) : cell;
     }
 
+    /** Returns the expiry time of a row as it is written, or an empty text. */
+    String expiresAt(List<CsvField> fields) {
+        return expiry < 0 ? "" : content(Spaces.strip(fields.get(expiry).text()));
+    }
+
     CsvFields split(CharSequence text) {
         return split(text, separator, escapes);
     }
@@ -116,7 +130,8 @@ record CsvHeader(
             row = lines.peek();
         }
         List<CsvField> first = row == null ? List.of() : split(row.text()).fields();
-        return new CsvHeader(separator, names, key, value, CsvPadding.of(names, first), escapes, origin);
+        return new CsvHeader(
+                separator, names, key, value, expiry, CsvPadding.of(names, first), escapes, origin, columns);
     }
 
     private static @Nullable Line next(LineReader lines) throws IOException {
@@ -174,9 +189,84 @@ record CsvHeader(
             key = column(line, names, SpreadsheetText.marked(options.keyColumn()));
             value = column(line, names, SpreadsheetText.marked(options.valueColumn()));
         }
-        return key < 0 || value < 0
-                ? Optional.empty()
-                : Optional.of(new CsvHeader(separator, names, key, value, CsvPadding.NONE, options.escapes(), origin));
+        if (key < 0 || value < 0) {
+            return Optional.empty();
+        }
+        int expiry = expiryColumn(line, names, options.expiryColumn());
+        CsvHeader header =
+                new CsvHeader(separator, names, key, value, expiry, CsvPadding.NONE, options.escapes(), origin, null);
+        return header.isBetterReadAsColumns(line, options.columns()) ? Optional.empty() : Optional.of(header);
+    }
+
+    /** A user's table may have a column named value. Its file must not lose the other columns either. */
+    private boolean isBetterReadAsColumns(Line line, @Nullable ColumnOptions options) {
+        if (options == null) {
+            return false;
+        }
+        TableShape table = options.table();
+        if (options.always() || table == null) {
+            return options.always();
+        }
+        return keyColumn(line, names, options) >= 0
+                && (names.size() > (expiry < 0 ? 2 : 3)
+                        || CsvColumns.find(table, names.get(value).text()).isPresent());
+    }
+
+    /** Reads the header of a file that has one column for each field. */
+    private static Optional<CsvHeader> ofColumns(Line line, char separator, CsvOptions options) {
+        ColumnOptions wanted = options.columns();
+        if (wanted == null) {
+            return Optional.empty();
+        }
+        CsvFields fields = split(line.text(), separator, options.escapes());
+        List<CsvField> names = fields.fields();
+        int key = keyColumn(line, names, wanted);
+        TableShape table = wanted.table();
+        boolean mayBeTitle = names.stream().filter(name -> !name.isBlank()).count() < 2
+                && (table == null || table.columns().size() > 1);
+        if (key < 0 || mayBeTitle || !fields.complete()) {
+            return Optional.empty();
+        }
+        ExpiryColumn times = options.expiryColumn();
+        int expiry = times != null && (table == null || times.required()) ? expiryColumn(line, names, times) : -1;
+        if (options.skipNull()) {
+            throw new IllegalArgumentException(
+                    "line " + line.number() + ": the header has no value column, so --skip-null does not apply");
+        }
+        try {
+            CsvColumns columns =
+                    new CsvColumns(names, key, wanted, separator == ',' || Boolean.TRUE.equals(options.escapes()));
+            return Optional.of(new CsvHeader(
+                    separator, names, key, -1, expiry, CsvPadding.NONE, options.escapes(), Origin.OTHER, columns));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("line " + line.number() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static int keyColumn(Line line, List<CsvField> names, ColumnOptions options) {
+        return options.keyNames().stream()
+                .mapToInt(name -> column(line, names, name))
+                .filter(column -> column >= 0)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Compares letters and digits only, so that entries do not become permanent because a header says "Expires at". */
+    private static int expiryColumn(Line line, List<CsvField> names, @Nullable ExpiryColumn column) {
+        if (column == null) {
+            return -1;
+        }
+        String wanted = column.name();
+        int found = only(line, columns(names, name -> letters(name).equalsIgnoreCase(letters(wanted))), wanted);
+        if (found < 0 && column.required()) {
+            throw new IllegalArgumentException(
+                    "line " + line.number() + ": the header has no column '" + wanted + "'; correct --expiry-column");
+        }
+        return found;
+    }
+
+    private static String letters(String name) {
+        return name.replaceAll("[^\\p{L}\\p{N}]", "");
     }
 
     /** By its exact name, else by one that differs in capitals and outer spaces only; -1 for none. */
@@ -185,6 +275,10 @@ record CsvHeader(
         if (found.isEmpty()) {
             found = columns(names, name -> Spaces.strip(name).equalsIgnoreCase(Spaces.strip(wanted)));
         }
+        return only(line, found, wanted);
+    }
+
+    private static int only(Line line, List<Integer> found, String wanted) {
         if (found.size() > 1) {
             throw new IllegalArgumentException("line " + line.number() + ": the columns "
                     + found.stream().map(column -> Integer.toString(column + 1)).collect(Collectors.joining(" and "))
@@ -218,9 +312,29 @@ record CsvHeader(
                 .orElseThrow();
         String missing = column(header, names, options.keyColumn()) < 0 ? options.keyColumn() : options.valueColumn();
         String found = names.stream().map(CsvField::text).collect(Collectors.joining(", "));
+        String advice = "name the columns with --key-column and --value-column (with --key-column alone if all columns"
+                + " make a JSON value)";
+        ColumnOptions columns = options.columns();
+        if (columns != null) {
+            String problem = separators.stream()
+                    .map(separator -> CsvFields.split(header.text(), separator))
+                    .max(Comparator.comparingInt(fields -> fields.fields().size()))
+                    .orElseThrow()
+                    .problem();
+            if (keyColumn(header, names, columns) >= 0) {
+                return new IllegalArgumentException("line " + header.number() + ": the header "
+                        + (problem.isEmpty() ? "has no column besides that of the keys" : problem));
+            }
+            missing = columns.keyNames().get(0);
+            TableShape table = columns.table();
+            if (table != null) {
+                advice = "use the names of the columns of " + table.name() + ", which are " + CsvColumns.names(table)
+                        + ". Name the column of the keys with --key-column if it has another name";
+            }
+        }
         return new IllegalArgumentException("line " + header.number() + ": the header has no column '" + missing
                 + "', only " + Excerpt.of(found)
-                + "; name the columns with --key-column and --value-column, and with --separator what stands between them"
+                + "; " + advice + ", and with --separator what stands between them"
                 + " if it is none of , ; | and tab. If this is an entry already, put a line with the names above it");
     }
 }

@@ -9,10 +9,34 @@ import org.jspecify.annotations.Nullable;
  * @param escapes whether a backslash begins an escape and quotes stand for themselves, as PostgreSQL's COPY writes text; null
  *     where nobody said it
  * @param skipNull whether entries without a value, not even {@code ""}, are left out
+ * @param expiryColumn null if no column is read as expiry times
+ * @param columns null if the file must have a value column
  */
 public record CsvOptions(
         String keyColumn,
         String valueColumn,
         @Nullable Character separator,
         @Nullable Boolean escapes,
-        boolean skipNull) {}
+        boolean skipNull,
+        @Nullable ExpiryColumn expiryColumn,
+        @Nullable ColumnOptions columns) {
+
+    CsvOptions(
+            String keyColumn,
+            String valueColumn,
+            @Nullable Character separator,
+            @Nullable Boolean escapes,
+            boolean skipNull,
+            @Nullable ExpiryColumn expiryColumn) {
+        this(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, null);
+    }
+
+    /** The column in which an export writes expiry times. */
+    static final String EXPIRES_AT = "expires_at";
+
+    /** @param required whether a file without the column is refused */
+    public record ExpiryColumn(String name, boolean required) {
+
+        public static final ExpiryColumn AS_EXPORTED = new ExpiryColumn(EXPIRES_AT, false);
+    }
+}

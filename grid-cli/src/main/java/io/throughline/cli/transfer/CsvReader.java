@@ -2,6 +2,8 @@ package io.throughline.cli.transfer;
 
 import io.throughline.cli.transfer.LineReader.Line;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * over several lines; an entry's line is the one on which it begins.
  */
 final class CsvReader implements EntryReader {
+
+    private static final String MAY_BE_ESCAPED =
+            "has a backslash, which may stand for itself or begin an escape: give --escapes if PostgreSQL's COPY"
+                    + " wrote the file as text (\\n is a line break then, \\N is NULL), else --no-escapes";
 
     private final LineReader lines;
     private final CsvHeader header;
@@ -122,14 +128,14 @@ final class CsvReader implements EntryReader {
                     "the key '" + Excerpt.of(key.text())
                             + "' begins or ends with a space; remove it, or quote the key if it belongs to it");
         }
+        CsvColumns columns = header.columns();
+        if (columns != null) {
+            return row(first, last, record.fields(), keyText, columns);
+        }
         CsvField value = record.fields().get(header.value());
         String valueText = header.padding().value(value, header.names().get(header.value()));
         if (header.mayHaveEscapes() && (CsvFields.mayBeEscaped(keyText) || CsvFields.mayBeEscaped(valueText))) {
-            return malformed(
-                    first,
-                    last,
-                    "has a backslash, which may stand for itself or begin an escape: give --escapes if PostgreSQL's COPY"
-                            + " wrote the file as text (\\n is a line break then, \\N is NULL), else --no-escapes");
+            return malformed(first, last, MAY_BE_ESCAPED);
         }
         if (valueText.isEmpty() && !value.quoted()) {
             if (skipNull) {
@@ -141,7 +147,46 @@ final class CsvReader implements EntryReader {
             sayQuotes(first);
         }
         return new Parsed.Entry(
-                first.number(), last.end(), last.number() + 1, header.content(keyText), header.content(valueText));
+                first.number(),
+                last.end(),
+                last.number() + 1,
+                header.content(keyText),
+                header.content(valueText),
+                false,
+                false,
+                header.expiresAt(record.fields()));
+    }
+
+    /** Reads a row whose columns together make the value. */
+    private Parsed row(Line first, Line last, List<CsvField> fields, String key, CsvColumns columns) {
+        if (fields.get(header.key()).isBlank()) {
+            return malformed(first, last, "the key is empty; every row needs one");
+        }
+        if (header.mayHaveEscapes() && fields.stream().map(CsvField::text).anyMatch(CsvFields::mayBeEscaped)) {
+            return malformed(first, last, MAY_BE_ESCAPED);
+        }
+        if (header.mayHaveEscapes() && fields.stream().anyMatch(CsvField::needsNoQuotes)) {
+            sayQuotes(first);
+        }
+        List<CsvField> cells = new ArrayList<>();
+        for (int place = 0; place < fields.size(); place++) {
+            CsvField field = fields.get(place);
+            cells.add(new CsvField(header.padding().value(field, header.names().get(place)), field.quoted()));
+        }
+        try {
+            String document = columns.document(cells, say);
+            return new Parsed.Entry(
+                    first.number(),
+                    last.end(),
+                    last.number() + 1,
+                    key,
+                    document,
+                    false,
+                    false,
+                    header.expiresAt(fields));
+        } catch (IllegalArgumentException e) {
+            return malformed(first, last, String.valueOf(e.getMessage()));
+        }
     }
 
     private static String extent(Line first, Line last) {

@@ -3,13 +3,16 @@ package io.throughline.cli.transfer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.cli.shards.ExportStatements;
 import io.throughline.cli.shards.NodeConnections;
+import io.throughline.cli.shards.ServerErrors;
+import io.throughline.cli.shards.ShardExpiry;
+import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.StandardOutput;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.table.Table;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -43,7 +46,7 @@ public final class ExportJob {
     private final GridMapConfig map;
     private final Options options;
     private final NodeConnections connections;
-    private final ExportStatements statements;
+    private final Table table;
     private final Checkpoint checkpoint;
     private final Consumer<String> say;
     private final ProgressLine progress;
@@ -70,10 +73,17 @@ public final class ExportJob {
         this.map = map;
         this.options = options;
         this.connections = NodeConnections.of(config);
-        this.statements = new ExportStatements(map);
+        this.table = Table.of(map);
         this.checkpoint = Checkpoint.of(file);
         this.say = say;
         this.progress = progress;
+        if (options.format() != FileFormat.NDJSON && map.isSerialized()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "Map '" + map.name()
+                            + "' has the format any, and CSV has no place for the types and the Compact schemas of its"
+                            + " entries. Export it to a file whose name ends in .ndjson.");
+        }
     }
 
     /** Writes to {@code out} instead of the file, without a checkpoint. */
@@ -104,16 +114,22 @@ public final class ExportJob {
         String goOn = resumable ? " The same command goes on where it was." : "";
         OnSignal signal = new OnSignal(() -> say.accept("interrupted." + goOn));
         try (ExportFile output = opened) {
-            EntryWriter writer = options.format().writer(MapFormat.of(map.valueFormat()), say);
+            EntryWriter writer = options.format().writer(table.keyType(), table.valueType(), map.rowsExpire(), say);
+            StoredSchemas schemas = new StoredSchemas(config);
             if (start.bytes() == 0) {
                 output.write(writer.header());
             }
-            ExportRun run =
-                    new ExportRun(output, start, resumable ? Optional.of(checkpoint) : Optional.empty(), progress);
+            ExportRun run = new ExportRun(
+                    output,
+                    new ExportedSchemas(schemas),
+                    start,
+                    resumable ? Optional.of(checkpoint) : Optional.empty(),
+                    progress);
             run.run(
                     readersAtOnce(),
                     number -> new RangeReader(
-                            statements,
+                            table,
+                            schemas,
                             connections,
                             shard(start.ranges().get(number).range().shard()),
                             writer,
@@ -140,9 +156,12 @@ public final class ExportJob {
         return (int) Math.max(1, fit);
     }
 
-    /** Earlier versions wrote plain text under any name, and gzip must not be appended to that. */
+    /**
+     * Earlier versions wrote plain text under any name, and gzip must not be appended to that. Nor must rows with an expiry time be
+     * appended below a header without that column.
+     */
     private String formatOfCheckpoint() {
-        return options.format().name() + (gzip ? " in gzip" : "");
+        return options.format().name() + (map.rowsExpire() ? " with expiry times" : "") + (gzip ? " in gzip" : "");
     }
 
     private Optional<ExportCheckpoint> earlier() throws IOException {
@@ -194,7 +213,7 @@ public final class ExportJob {
 
     private ExportCheckpoint start() {
         List<RangeProgress> ranges = new ArrayList<>();
-        for (ShardConfig shard : config.shards()) {
+        for (ShardConfig shard : config.shardsOf(map)) {
             rangesOf(shard).forEach(range -> ranges.add(RangeProgress.none(range)));
         }
         return new ExportCheckpoint(map.name(), formatOfCheckpoint(), 0, "", 0, ranges);
@@ -202,10 +221,12 @@ public final class ExportJob {
 
     private List<KeyRange> rangesOf(ShardConfig shard) {
         try (Connection connection = connections.primary(shard, ANSWER_SECONDS, PATIENCE)) {
-            long rows = statements.estimatedRows(connection);
-            return KeyRange.split(shard.name(), statements.sampleOfKeys(connection, rows), options.rangesOfAShard());
+            ShardExpiry.check(connection, table);
+            long rows = table.estimatedRows(connection);
+            return KeyRange.split(
+                    shard.name(), table.export().sampleOfKeys(connection, rows), options.rangesOfAShard());
         } catch (SQLException e) {
-            throw new CommandFailed(ExitCode.FAILED, shard.name() + " can't be read: " + e.getMessage(), e);
+            throw new CommandFailed(ExitCode.FAILED, shard.name() + " can't be read: " + ServerErrors.explain(e), e);
         }
     }
 

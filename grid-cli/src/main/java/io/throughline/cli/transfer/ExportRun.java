@@ -16,6 +16,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ final class ExportRun {
     private static final long LOOK_EVERY_MILLIS = 200;
 
     private final ExportFile output;
+    private final Supplier<String> beforeBlock;
     private final ExportCheckpoint start;
     private final Optional<Checkpoint> checkpoint;
     private final ProgressLine progress;
@@ -37,9 +39,18 @@ final class ExportRun {
     private long entries;
     private long lastCheckpoint = System.nanoTime();
 
-    /** @param checkpoint empty where the export can't be gone on with */
-    ExportRun(ExportFile output, ExportCheckpoint start, Optional<Checkpoint> checkpoint, ProgressLine progress) {
+    /**
+     * @param beforeBlock gives the lines that must precede the next block
+     * @param checkpoint empty where the export can't be gone on with
+     */
+    ExportRun(
+            ExportFile output,
+            Supplier<String> beforeBlock,
+            ExportCheckpoint start,
+            Optional<Checkpoint> checkpoint,
+            ProgressLine progress) {
         this.output = output;
+        this.beforeBlock = beforeBlock;
         this.start = start;
         this.checkpoint = checkpoint;
         this.progress = progress;
@@ -100,6 +111,9 @@ final class ExportRun {
 
     private CommandFailed ended(Throwable cause) {
         String wayOn = checkpoint.isPresent() ? " The same command goes on from here." : "";
+        if (cause instanceof CommandFailed unreadableRow) {
+            return new CommandFailed(unreadableRow.exitCode(), unreadableRow.text() + wayOn, cause);
+        }
         return cause instanceof SQLException
                 ? new CommandFailed(
                         ExitCode.FAILED,
@@ -109,7 +123,7 @@ final class ExportRun {
     }
 
     private void write(Block block) throws IOException {
-        output.write(block.text());
+        output.write(beforeBlock.get() + block.text());
         entries += block.entries();
         ranges.set(block.range(), new RangeProgress(ranges.get(block.range()).range(), block.lastKey(), block.last()));
         if (System.nanoTime() - lastCheckpoint > CHECKPOINT_EVERY_NANOS) {

@@ -1,5 +1,7 @@
 package io.throughline.cli.transfer;
 
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,12 +24,15 @@ public enum FileFormat {
                 : Optional.empty();
     }
 
-    /** @param say takes warnings about what is written */
-    EntryWriter writer(MapFormat values, Consumer<String> say) {
+    /**
+     * @param withExpiry whether the map's rows can expire
+     * @param say takes warnings about what is written
+     */
+    EntryWriter writer(KeyType keys, ValueType values, boolean withExpiry, Consumer<String> say) {
         return switch (this) {
-            case NDJSON -> new NdjsonWriter(values);
-            case CSV -> new FormulaWarning(new CsvWriter(), say);
-            case SPREADSHEET -> new SpreadsheetWriter();
+            case NDJSON -> new NdjsonWriter(keys, values);
+            case CSV -> new FormulaWarning(new CsvWriter(withExpiry), say);
+            case SPREADSHEET -> new SpreadsheetWriter(withExpiry);
         };
     }
 }

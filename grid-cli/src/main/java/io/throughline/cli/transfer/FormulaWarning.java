@@ -1,7 +1,9 @@
 package io.throughline.cli.transfer;
 
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Passes entries on unchanged, and warns of the first one that a spreadsheet would run as a formula. Thread-safe. */
 final class FormulaWarning implements EntryWriter {
@@ -21,7 +23,7 @@ final class FormulaWarning implements EntryWriter {
     }
 
     @Override
-    public String entry(String key, String value) {
+    public String entry(String key, String value, @Nullable Instant expiresAt) {
         if (!warned.get()
                 && (SpreadsheetText.isFormula(key) || SpreadsheetText.isFormula(value))
                 && !warned.getAndSet(true)) {
@@ -29,6 +31,6 @@ final class FormulaWarning implements EntryWriter {
                     + "key '" + Excerpt.of(key) + "' as a formula, and there may be more such cells. This file is"
                     + " exact; for one that a spreadsheet opens as text, export with --format spreadsheet.");
         }
-        return writer.entry(key, value);
+        return writer.entry(key, value, expiresAt);
     }
 }

@@ -2,11 +2,18 @@ package io.throughline.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -57,6 +64,9 @@ final class ImportCheckpoint implements AutoCloseable {
                     + ", up to which it was imported: going on from there would leave out what has changed.");
         }
         anyWritten = json.path("anyWritten").asBoolean(true);
+        if (anyWritten) {
+            refuseOtherSpellings(json.path("spellings"));
+        }
         say.accept("going on from line " + position.line() + " (" + checkpoint.file() + "; --restart begins anew)");
         if (!json.has("before") && position.offset() > HEAD_BYTES) {
             say.accept(
@@ -87,7 +97,60 @@ final class ImportCheckpoint implements AutoCloseable {
 
     private String columns() {
         String escapes = Boolean.TRUE.equals(file.csv().escapes()) ? ", with --escapes" : "";
-        return file.csv().keyColumn() + " and " + file.csv().valueColumn() + escapes;
+        CsvOptions.ExpiryColumn expiry = file.csv().expiryColumn();
+        String named = expiry != null && expiry.required() ? ", with --expiry-column " + expiry.name() : "";
+        return file.csv().keyColumn() + " and " + file.csv().valueColumn() + escapes + named + fields();
+    }
+
+    /** Is empty without the options that shape a document, as in the checkpoints of earlier releases. */
+    private String fields() {
+        ColumnOptions columns = file.csv().columns();
+        if (columns == null) {
+            return "";
+        }
+        return (columns.always() ? ", with --all-columns" : "")
+                + (columns.types().isEmpty() ? "" : ", with --column-type " + new TreeMap<>(columns.types()))
+                + (columns.ignored().isEmpty()
+                        ? ""
+                        : ", without " + new TreeSet<>(columns.ignored().keySet()));
+    }
+
+    private ObjectNode spellings() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ColumnOptions columns = file.csv().columns();
+        if (columns != null) {
+            Spellings spellings = columns.spellings();
+            // Without the option, 1.234 may have been read as a fraction.
+            json.put("--decimal-mark", spellings.decimalMark() == Spellings.DecimalMark.COMMA ? "comma" : "point");
+            json.put("--date-order", Objects.toString(spellings.dateOrder(), ""));
+            json.put("--time-zone", Objects.toString(spellings.zone(), ""));
+        }
+        return json;
+    }
+
+    /** An option may be added, since the rows so far did not depend on it. */
+    private void refuseOtherSpellings(JsonNode earlier) {
+        ObjectNode now = spellings();
+        earlier.fieldNames().forEachRemaining(option -> {
+            String was = earlier.path(option).asText();
+            if (!was.isEmpty() && !was.equals(now.path(option).asText())) {
+                throw refused("is of an import with another " + option + ", which may have read its rows differently.");
+            }
+        });
+    }
+
+    /** Returns a sentence after a space if the error suggests an option with which {@link #read} would refuse to resume. */
+    synchronized String restartAdvice(String error) {
+        List<String> options = new ArrayList<>(List.of("--escapes", "--all-columns", "--value-column"));
+        options.removeIf(option -> !error.contains(option));
+        if (anyWritten && error.contains("--decimal-mark")) {
+            boolean comma = spellings().path("--decimal-mark").asText().equals("comma");
+            options.add("--decimal-mark " + (comma ? "point" : "comma"));
+        }
+        return options.isEmpty()
+                ? ""
+                : " If you pass " + String.join(" or ", options)
+                        + ", pass --restart too, because the earlier rows were read without it.";
     }
 
     private CommandFailed refused(String why) {
@@ -111,7 +174,8 @@ final class ImportCheckpoint implements AutoCloseable {
                     .put("before", before.digest(position.offset()))
                     .put("anyWritten", anyWritten)
                     .put("offset", position.offset())
-                    .put("line", position.line()));
+                    .put("line", position.line())
+                    .set("spellings", spellings()));
         }
         return position;
     }

@@ -20,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param encoding null where the file's first bytes tell it
  */
 public record ImportFile(
-        Path file, FileFormat format, @Nullable Charset encoding, MapFormat values, CsvOptions csv, LineLimit limit) {
+        Path file,
+        FileFormat format,
+        @Nullable Charset encoding,
+        EntryDecoder decoder,
+        CsvOptions csv,
+        LineLimit limit) {
 
     private boolean isStandardInput() {
         return file.toString().equals("-");
@@ -69,7 +74,7 @@ public record ImportFile(
      */
     EntryReader reader(InputStream in, Position from, Consumer<String> say) throws IOException {
         return switch (format) {
-            case NDJSON -> new NdjsonReader(goOn(in, from), values);
+            case NDJSON -> new NdjsonReader(goOn(in, from), decoder.fileKeys(), decoder.fileValues());
             case CSV, SPREADSHEET -> csv(in, from, say);
         };
     }

@@ -1,6 +1,6 @@
 package io.throughline.cli.transfer;
 
-import com.hazelcast.map.IMap;
+import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
@@ -41,13 +41,19 @@ public final class ImportJob {
 
     /**
      * @param written in this run
+     * @param expired entries that were left out because their expiry time had passed
      * @param skippedAll whether the import skipped entries and wrote none, earlier runs included
      */
-    public record Report(long written, long skipped, long fromLine, double seconds, boolean skippedAll) {}
+    public record Report(long written, long skipped, long expired, long fromLine, double seconds, boolean skippedAll) {}
 
     public ImportJob(
-            ImportFile file, IMap<String, Object> map, Options options, Consumer<String> say, ProgressLine progress) {
-        this(file, map.getName(), map::setAsync, options, say, progress);
+            ImportFile file,
+            HazelcastInstance client,
+            String map,
+            Options options,
+            Consumer<String> say,
+            ProgressLine progress) {
+        this(file, map, new MapSink(client, client.getMap(map)), options, say, progress);
     }
 
     ImportJob(ImportFile file, String map, Sink sink, Options options, Consumer<String> say, ProgressLine progress) {
@@ -77,9 +83,10 @@ public final class ImportJob {
                 return new Report(
                         importer.written(),
                         importer.skipped(),
+                        importer.expired(),
                         start.line(),
                         (System.nanoTime() - begun) / 1e9,
-                        importer.skipped() > 0 && !checkpoint.anyWritten());
+                        importer.skipped() > 0 && importer.expired() == 0 && !checkpoint.anyWritten());
             }
         } catch (IOException e) {
             throw unreadable(e, " Nothing was written.");
@@ -92,7 +99,7 @@ public final class ImportJob {
                 Runtime.getRuntime().maxMemory(),
                 options.retryFor().plus(LAST_ANSWER));
         return new Importer(
-                sink, file.values(), window, options.skipBad(), options.retryFor(), new BadLines(say), start);
+                sink, file.decoder(), window, options.skipBad(), options.retryFor(), new BadLines(say), start);
     }
 
     private void importAll(EntryReader entries, Importer importer, ImportCheckpoint checkpoint) {
@@ -123,9 +130,12 @@ public final class ImportJob {
             throw CommandFailed.defect(e, " " + outcome(importer, checkpoint));
         }
         if (stop.isPresent()) {
+            String outcome = outcome(importer, checkpoint);
+            boolean resumes = !file.isReadOnce() && !importer.position().equals(Position.START);
             throw new CommandFailed(
                     stop.get().exitCode(),
-                    Sentence.of(file.file() + ", " + stop.get().message()) + " " + outcome(importer, checkpoint)
+                    Sentence.of(file.file() + ", " + stop.get().message()) + " " + outcome
+                            + (resumes ? checkpoint.restartAdvice(stop.get().message()) : "")
                             + stop.get().advice());
         }
     }
@@ -173,7 +183,12 @@ public final class ImportJob {
     private String outcome(Importer importer, ImportCheckpoint checkpoint) {
         String wayOn = wayOn(importer, checkpoint);
         String skipped = importer.skipped() == 0 ? "" : ", and " + importer.skipped() + " skipped";
-        return importer.written() + " entries were written" + skipped + "." + wayOn;
+        String expired = importer.expired() == 0
+                ? ""
+                : " " + importer.expired() + " had expired, and " + (importer.expired() == 1 ? "was" : "were")
+                        + " left out.";
+        return importer.written() + (importer.written() == 1 ? " entry was" : " entries were") + " written" + skipped
+                + "." + expired + wayOn;
     }
 
     private String wayOn(Importer importer, ImportCheckpoint checkpoint) {

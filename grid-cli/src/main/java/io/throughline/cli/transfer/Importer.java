@@ -4,7 +4,10 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.Failure;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -12,28 +15,38 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes entries with a bounded {@link Window} of them under way. Two entries of one key are never under way at once, so that the
- * file's last one wins. What fails without being the entry's fault is written again until a deadline. One use, one thread;
- * {@link #written} and {@link #position} may be read by others.
+ * file's last one wins. What fails without being the entry's fault is written again until a deadline.
+ *
+ * <p>Entries of different keys overtake each other, so a child row can reach a table before its parent that stands above it in the
+ * file. A violation that depends on other rows therefore counts only if all earlier lines were done when the write was sent.
+ *
+ * <p>One use, one thread; {@link #written} and {@link #position} may be read by others.
  */
 final class Importer implements AutoCloseable {
 
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
+    private static final String PARENT_FIRST =
+            " If the row that it refers to comes later in this file, move that row up,"
+                    + " or repeat the import with --skip-bad until it skips nothing.";
 
     private final Sink sink;
-    private final MapFormat format;
+    private final EntryDecoder decoder;
     private final Window window;
     private final boolean skipBad;
     private final Duration retryFor;
     private final BadLines badLines;
     private final Watermark watermark;
+    private final FileOrder order = new FileOrder();
     private final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
+    private final AtomicLong expired = new AtomicLong();
     private final ScheduledExecutorService again = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "import-again");
         thread.setDaemon(true);
@@ -41,18 +54,19 @@ final class Importer implements AutoCloseable {
     });
     private volatile @Nullable Throwable crash;
     private long readUpTo;
+    private long stoppedAtLine;
 
     /** @param retryFor how long one entry is tried */
     Importer(
             Sink sink,
-            MapFormat format,
+            EntryDecoder decoder,
             Window window,
             boolean skipBad,
             Duration retryFor,
             BadLines badLines,
             Position start) {
         this.sink = sink;
-        this.format = format;
+        this.decoder = decoder;
         this.window = window;
         this.skipBad = skipBad;
         this.retryFor = retryFor;
@@ -118,17 +132,31 @@ final class Importer implements AutoCloseable {
         return skipped.get();
     }
 
+    /** Returns how many entries were left out because their expiry time had passed. */
+    long expired() {
+        return expired.get();
+    }
+
     private void take(Parsed parsed) throws InterruptedException, TimeoutException {
         Watermark.Step step = watermark.begin(new Position(parsed.end(), parsed.nextLine()));
         long bytes = parsed.end() - readUpTo;
         readUpTo = parsed.end();
         if (parsed instanceof Parsed.Entry entry) {
+            if (decoder.expiry().refuses(entry)) {
+                // --skip-bad does not apply, because the entry is sound and the map is at fault.
+                stopAt(
+                        entry.line(),
+                        "the entry has an expiry time, which only a map with entry-ttl: row can store",
+                        " Set that for the map in throughline.yaml, or make the entries permanent with --ignore-expiry.");
+                return;
+            }
             try {
-                Object value = format.toValue(entry.value());
-                new Attempts(entry.line(), value, step, window.acquire(entry.key(), bytes)).next();
+                write(entry, step, bytes);
             } catch (IllegalArgumentException e) {
                 bad(entry.line(), String.valueOf(e.getMessage()), step);
             }
+        } else if (parsed instanceof Parsed.Schema schema) {
+            register(schema, step, bytes);
         } else if (parsed instanceof Parsed.Malformed malformed) {
             if (malformed.skippable()) {
                 bad(malformed.line(), malformed.reason(), step);
@@ -142,18 +170,59 @@ final class Importer implements AutoCloseable {
         }
     }
 
+    private void write(Parsed.Entry entry, Watermark.Step step, long bytes)
+            throws InterruptedException, TimeoutException {
+        EntryDecoder.DecodedKey key = decoder.key(entry);
+        Object value = decoder.value(entry);
+        Instant expiresAt = decoder.expiry().expiresAt(entry).orElse(null);
+        if (expiresAt != null && decoder.expiry().hasPassed(expiresAt)) {
+            expired.incrementAndGet();
+            step.done();
+            return;
+        }
+        if (!entry.anyKey() && !key.spelling().equals(entry.key())) {
+            badLines.respelled(entry.line(), entry.key(), key.spelling());
+        }
+        // Each attempt works out the time that is left, so that a retry does not lengthen the entry's life.
+        Supplier<CompletionStage<?>> write = () -> expiresAt == null
+                ? sink.write(key.object(), value)
+                : sink.write(key.object(), value, decoder.expiry().timeUntil(expiresAt));
+        // The window compares objects, so two spellings of one key, such as 7 and 007, keep their order too.
+        new Attempts(entry, write, step, window.acquire(key.object(), bytes)).next();
+    }
+
+    /** Waits until the schema is stored, because members refuse the entries that need it before that. */
+    private void register(Parsed.Schema line, Watermark.Step step, long bytes)
+            throws InterruptedException, TimeoutException {
+        if (!decoder.needsSchemas()) {
+            step.done();
+            return;
+        }
+        Supplier<CompletionStage<?>> write = () -> {
+            sink.register(line.schema());
+            return CompletableFuture.completedFuture(line);
+        };
+        new Attempts(line, write, step, window.acquire(line.schema(), bytes)).next();
+        window.awaitEmpty();
+    }
+
     private void bad(long line, String reason, Watermark.Step step) {
-        badLines.add(line, reason);
         if (skipBad) {
+            badLines.add(line, reason);
             skipped.incrementAndGet();
             step.done();
         } else {
-            stopAt(line, reason, " --skip-bad leaves out what is malformed.");
+            stopAt(line, reason, " --skip-bad leaves out such lines.");
         }
     }
 
-    private void stopAt(long line, String reason, String advice) {
-        stop.compareAndSet(null, new Stop(ExitCode.BAD_INPUT, "line " + line + ": " + reason, advice));
+    /** Of several bad lines, the first in the file is reported, because the import resumes there. */
+    private synchronized void stopAt(long line, String reason, String advice) {
+        Stop bad = new Stop(ExitCode.BAD_INPUT, "line " + line + ": " + reason, advice);
+        if (stop.compareAndSet(null, bad) || line < stoppedAtLine) {
+            stop.set(bad);
+            stoppedAtLine = line;
+        }
     }
 
     /** Futures and executors keep what their tasks throw to themselves, and the entry's slot would never be released. */
@@ -167,21 +236,23 @@ final class Importer implements AutoCloseable {
         again.shutdownNow();
     }
 
-    /** One entry until it is written, found bad, or given up. */
+    /** One entry or schema until it is written, found bad, or given up. */
     private final class Attempts {
 
-        private final long line;
-        private final Object value;
+        private final Parsed parsed;
+        private final Supplier<CompletionStage<?>> write;
         private final Watermark.Step step;
         private final Window.Slot slot;
-        private final long deadline = System.nanoTime() + retryFor.toNanos();
+        private long deadline = System.nanoTime() + retryFor.toNanos();
         private long pauseMillis = FIRST_PAUSE_MILLIS;
+        private boolean sentInOrder;
 
-        Attempts(long line, Object value, Watermark.Step step, Window.Slot slot) {
-            this.line = line;
-            this.value = value;
+        Attempts(Parsed parsed, Supplier<CompletionStage<?>> write, Watermark.Step step, Window.Slot slot) {
+            this.parsed = parsed;
+            this.write = write;
             this.step = step;
             this.slot = slot;
+            order.begin(parsed.line());
         }
 
         void next() {
@@ -189,7 +260,8 @@ final class Importer implements AutoCloseable {
                 return; // an abandoned window no longer keeps the entries of one key in order
             }
             try {
-                sink.write(slot.key(), value).whenComplete((nothing, error) -> answered(error));
+                sentInOrder = order.isFirst(parsed.line());
+                write.get().whenComplete((nothing, error) -> answered(error));
             } catch (RuntimeException e) {
                 answered(e);
             } catch (Error e) {
@@ -200,9 +272,9 @@ final class Importer implements AutoCloseable {
         private void answered(@Nullable Throwable error) {
             try {
                 if (error == null) {
-                    written.incrementAndGet();
+                    written.addAndGet(parsed instanceof Parsed.Entry ? 1 : 0);
                     step.done();
-                    window.release(slot);
+                    finish();
                 } else {
                     failed(Failure.of(error));
                 }
@@ -215,16 +287,29 @@ final class Importer implements AutoCloseable {
             if (failure.isOverload()) {
                 window.overloaded(slot);
             }
-            if (failure.entryIsAtFault()) {
-                bad(line, failure.message(), step);
-                window.release(slot);
+            if (failure.dependsOnOtherRows() && !sentInOrder) {
+                order.whenFirst(parsed.line(), () -> again.execute(this::nextInOrder));
+            } else if (failure.entryIsAtFault()) {
+                bad(parsed.line(), failure.message() + (failure.violatesForeignKey() ? PARENT_FIRST : ""), step);
+                finish();
             } else if (System.nanoTime() - deadline > 0 || stop.get() != null) {
                 stop.compareAndSet(null, givenUp(failure));
-                window.release(slot);
+                finish();
             } else {
                 var unused = again.schedule(this::next, pauseMillis, TimeUnit.MILLISECONDS);
                 pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
             }
+        }
+
+        /** The wait for the earlier lines does not count as time for retries. */
+        private void nextInOrder() {
+            deadline = System.nanoTime() + retryFor.toNanos();
+            next();
+        }
+
+        private void finish() {
+            order.end(parsed.line());
+            window.release(slot);
         }
 
         private Stop givenUp(Failure failure) {
@@ -234,7 +319,7 @@ final class Importer implements AutoCloseable {
             };
             return new Stop(
                     exitCode,
-                    "line " + line + ": given up after " + retryFor.toSeconds() + " s: " + failure.message(),
+                    "line " + parsed.line() + ": given up after " + retryFor.toSeconds() + " s: " + failure.message(),
                     "");
         }
     }

@@ -7,15 +7,28 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.throughline.cli.transfer.LineReader.Line;
+import io.throughline.mapstore.compact.CompactSchema;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
 import java.io.IOException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code {"key":"a","value":…}}, one to a line. In a map of text the value is a JSON string; in one of bytes a string of
  * Base64; in one of JSON it is the document itself, taken character by character as it stands, or {@code "text"} with the
  * document in a string, where it has line breaks.
+ *
+ * <p>A key or a value of the format {@code any} is in the field {@code anyKey} or {@code anyValue}. So each line tells by itself how it
+ * is to be read, and a release without that format refuses it. A line may also hold a {@linkplain SchemaLine schema}.
+ *
+ * <p>An entry that expires has the field {@code expiresAt}.
  */
 final class NdjsonReader implements EntryReader {
+
+    static final String ANY_KEY = "anyKey";
+    static final String ANY_VALUE = "anyValue";
+    static final String EXPIRES_AT = "expiresAt";
 
     private static final int LONGEST_KEY = 4096;
 
@@ -40,10 +53,12 @@ final class NdjsonReader implements EntryReader {
             .build();
 
     private final LineReader lines;
-    private final MapFormat format;
+    private final KeyType keys;
+    private final ValueType format;
 
-    NdjsonReader(LineReader lines, MapFormat format) {
+    NdjsonReader(LineReader lines, KeyType keys, ValueType format) {
         this.lines = lines;
+        this.keys = keys;
         this.format = format;
     }
 
@@ -87,17 +102,32 @@ final class NdjsonReader implements EntryReader {
                 "not a JSON object; expected {\"key\":\"…\",\"value\":…}. " + ONE_TO_A_LINE);
         String key = null;
         String value = null;
+        String expiresAt = null;
+        boolean anyKey = false;
+        boolean anyValue = false;
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String field = parser.currentName();
             parser.nextToken();
-            if (field.equals("key")) {
+            if (field.equals(SchemaLine.FIELD) && key == null && value == null && expiresAt == null) {
+                return schema(line, parser);
+            }
+            if (field.equals("key") || field.equals(ANY_KEY)) {
                 require(key == null, "'key' comes a second time");
-                key = key(parser);
+                anyKey = field.equals(ANY_KEY);
+                key = anyKey ? string(field, parser) : key(parser);
+            } else if (field.equals(EXPIRES_AT) || field.equals(CsvOptions.EXPIRES_AT)) {
+                require(expiresAt == null, "'" + field + "' comes a second time");
+                require(parser.currentToken().isScalarValue(), "'" + field + "' must be a time, or null");
+                expiresAt = parser.getText();
             } else {
-                if (!field.equals("value") && !field.equals("text")) {
-                    return malformed(line, "'" + Excerpt.of(field) + "' is unknown; a line has 'key' and 'value'");
+                if (!field.equals("value") && !field.equals("text") && !field.equals(ANY_VALUE)) {
+                    return malformed(
+                            line,
+                            "'" + Excerpt.of(field) + "' is unknown; a line has 'key' and 'value', and may have '"
+                                    + EXPIRES_AT + "'");
                 }
                 require(value == null, "'" + field + "' comes beside another value");
+                anyValue = field.equals(ANY_VALUE);
                 value = value(field, text, parser);
             }
         }
@@ -105,10 +135,31 @@ final class NdjsonReader implements EntryReader {
         if (key == null || value == null) {
             return malformed(line, "'" + (key == null ? "key" : "value") + "' is missing");
         }
-        return new Parsed.Entry(line.number(), line.end(), line.number() + 1, key, value);
+        return new Parsed.Entry(
+                line.number(),
+                line.end(),
+                line.number() + 1,
+                key,
+                value,
+                anyKey,
+                anyValue,
+                Objects.requireNonNullElse(expiresAt, ""));
     }
 
-    private static String key(JsonParser parser) throws IOException {
+    private static Parsed schema(Line line, JsonParser parser) throws IOException {
+        CompactSchema schema = SchemaLine.read(parser);
+        require(
+                parser.nextToken() == JsonToken.END_OBJECT && parser.nextToken() == null,
+                "something stands behind the schema");
+        return new Parsed.Schema(line.number(), line.end(), line.number() + 1, schema);
+    }
+
+    private String key(JsonParser parser) throws IOException {
+        // Where the type is not known, EntryDecoder refuses the entry and says how to name the type.
+        if (parser.currentToken().isNumeric()
+                && (keys.isSerialized() || Number.class.isAssignableFrom(keys.javaType()))) {
+            return parser.getText();
+        }
         require(
                 parser.currentToken() == JsonToken.VALUE_STRING && parser.getTextLength() <= LONGEST_KEY,
                 "'key' must be a string of 1 to 512 bytes");
@@ -116,9 +167,13 @@ final class NdjsonReader implements EntryReader {
     }
 
     private String value(String field, String text, JsonParser parser) throws IOException {
-        if (field.equals("value") && format == MapFormat.JSON) {
+        if (field.equals("value") && (format.isJson() || format.isSerialized())) {
             return raw(text, parser);
         }
+        return string(field, parser);
+    }
+
+    private static String string(String field, JsonParser parser) throws IOException {
         require(parser.currentToken() == JsonToken.VALUE_STRING, "'" + field + "' must be a string");
         return string(parser);
     }

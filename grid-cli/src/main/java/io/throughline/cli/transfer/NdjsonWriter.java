@@ -1,14 +1,20 @@
 package io.throughline.cli.transfer;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link NdjsonReader} reads. A JSON document stands in the line as it is, character by character. */
 final class NdjsonWriter implements EntryWriter {
 
     private final JsonStringEncoder encoder = JsonStringEncoder.getInstance();
-    private final MapFormat format;
+    private final String beforeKey;
+    private final ValueType format;
 
-    NdjsonWriter(MapFormat format) {
+    NdjsonWriter(KeyType keys, ValueType format) {
+        this.beforeKey = "{" + quoted(keys.isSerialized() ? NdjsonReader.ANY_KEY : "key") + ":";
         this.format = format;
     }
 
@@ -18,15 +24,17 @@ final class NdjsonWriter implements EntryWriter {
     }
 
     @Override
-    public String entry(String key, String value) {
-        if (format != MapFormat.JSON) {
-            return "{\"key\":" + quoted(key) + ",\"value\":" + quoted(value) + "}\n";
+    public String entry(String key, String value, @Nullable Instant expiresAt) {
+        String end = (expiresAt == null ? "" : ",\"" + NdjsonReader.EXPIRES_AT + "\":\"" + expiresAt + "\"") + "}\n";
+        if (!format.isJson()) {
+            String field = format.isSerialized() ? NdjsonReader.ANY_VALUE : "value";
+            return beforeKey + quoted(key) + ",\"" + field + "\":" + quoted(value) + end;
         }
         // A line can't hold line breaks, and the reader takes spaces around a document for the line's own.
         boolean asString = value.indexOf('\n') >= 0
                 || value.indexOf('\r') >= 0
                 || value.strip().length() < value.length();
-        return "{\"key\":" + quoted(key) + (asString ? ",\"text\":" + quoted(value) : ",\"value\":" + value) + "}\n";
+        return beforeKey + quoted(key) + (asString ? ",\"text\":" + quoted(value) : ",\"value\":" + value) + end;
     }
 
     private String quoted(String text) {

@@ -1,11 +1,17 @@
 package io.throughline.cli.transfer;
 
-import io.throughline.cli.shards.ExportStatements;
+import io.throughline.cli.CommandFailed;
+import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.NodeConnections;
+import io.throughline.cli.shards.ShardExpiry;
+import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +19,15 @@ import org.jspecify.annotations.Nullable;
  * Reads one range and hands it on in blocks. If its shard fails over in the middle it goes on behind the last key it had, on
  * the new primary. One use, one thread.
  */
-final class RangeReader {
+final class RangeReader implements Table.Export.EntryConsumer {
 
     private static final int BLOCK_CHARS = 1 << 17;
     private static final int ANSWER_SECONDS = 30;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private final ExportStatements statements;
+    private final Table table;
+    private final StoredSchemas schemas;
     private final NodeConnections connections;
     private final ShardConfig shard;
     private final EntryWriter writer;
@@ -31,16 +38,19 @@ final class RangeReader {
     private int entries;
     private @Nullable String last;
     private long patientUntil;
+    private boolean schemasAreDue;
 
     RangeReader(
-            ExportStatements statements,
+            Table table,
+            StoredSchemas schemas,
             NodeConnections connections,
             ShardConfig shard,
             EntryWriter writer,
             BlockingQueue<Block> blocks,
             int number,
             RangeProgress from) {
-        this.statements = statements;
+        this.table = table;
+        this.schemas = schemas;
         this.connections = connections;
         this.shard = shard;
         this.writer = writer;
@@ -56,7 +66,9 @@ final class RangeReader {
         boolean ended = false;
         while (!ended) {
             try (Connection connection = connections.primary(shard, ANSWER_SECONDS)) {
-                statements.read(connection, last, range.to(), this::row);
+                ShardExpiry.check(connection, table);
+                schemasAreDue = table.config().isSerialized();
+                table.export().read(connection, new Table.Range(last, range.to()), this);
                 ended = true;
             } catch (SQLException e) {
                 if (System.nanoTime() - patientUntil > 0) {
@@ -68,14 +80,36 @@ final class RangeReader {
         flush(true);
     }
 
-    private void row(String key, String value) throws InterruptedException {
-        text.append(writer.entry(key, value));
+    @Override
+    public void entry(Key key, Object value, @Nullable Instant expiresAt) throws SQLException, InterruptedException {
+        if (schemasAreDue) {
+            schemas.refresh(); // only now is it certain that the query has begun; see ExportedSchemas
+            schemasAreDue = false;
+        }
+        if (!schemas.missingFor(key.toObject(), value).isEmpty()) {
+            throw unreadable(key, "no shard has its Compact schema");
+        }
+        String printedKey = key.text();
+        text.append(writer.entry(printedKey, table.valueType().print(value), expiresAt));
         entries++;
-        last = key;
+        last = printedKey;
         if (text.length() >= BLOCK_CHARS) {
             flush(false);
         }
         patientUntil = System.nanoTime() + PATIENCE.toNanos();
+    }
+
+    @Override
+    public void damaged(Key key, String fault) {
+        throw unreadable(key, fault);
+    }
+
+    private CommandFailed unreadable(Key key, String fault) {
+        return new CommandFailed(
+                ExitCode.FAILED,
+                "The export is incomplete, because the key '" + key.text() + "' on " + shard.name()
+                        + " cannot be read: " + fault + ". Put the key again, or remove it. './grid audit --map "
+                        + table.map() + "' lists all such keys.");
     }
 
     private void flush(boolean ended) throws InterruptedException {

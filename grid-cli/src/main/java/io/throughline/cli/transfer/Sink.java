@@ -1,5 +1,7 @@
 package io.throughline.cli.transfer;
 
+import io.throughline.mapstore.compact.CompactSchema;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /** Where imported entries go. */
@@ -7,5 +9,15 @@ import java.util.concurrent.CompletionStage;
 interface Sink {
 
     /** May also throw what the stage would end with. */
-    CompletionStage<?> write(String key, Object value);
+    CompletionStage<?> write(Object key, Object value);
+
+    /** Writes an entry that expires. */
+    default CompletionStage<?> write(Object key, Object value, Duration timeToLive) {
+        throw new UnsupportedOperationException("this sink takes no time to live");
+    }
+
+    /** Returns when the schema is stored. It throws what the stage of a write would end with. */
+    default void register(CompactSchema schema) {
+        throw new UnsupportedOperationException("this sink takes no Compact schemas");
+    }
 }

@@ -28,7 +28,7 @@ final class Window {
     private final int mostEntries;
     private final long mostBytes;
     private final Duration longestSilence;
-    private final Set<String> keys = new HashSet<>();
+    private final Set<Object> keys = new HashSet<>();
     private long bytes;
     private double share = 1;
     private long admitted;
@@ -43,10 +43,10 @@ final class Window {
     }
 
     /** The place of one entry in the window. */
-    record Slot(String key, long bytes, long number) {}
+    record Slot(Object key, long bytes, long number) {}
 
     /** Waits until the entry fits, or until the window is abandoned. */
-    synchronized Slot acquire(String key, long entryBytes) throws InterruptedException, TimeoutException {
+    synchronized Slot acquire(Object key, long entryBytes) throws InterruptedException, TimeoutException {
         await(() -> keys.isEmpty() || (!keys.contains(key) && fits(entryBytes)));
         keys.add(key);
         bytes += entryBytes;

@@ -2,13 +2,16 @@ package io.throughline.cli.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.mapstore.table.AuditedRow;
+import io.throughline.mapstore.table.HeldValue;
+import io.throughline.mapstore.table.RowsSum;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RowsWalkTest {
 
     private static AuditedRow row(String key, long signature) {
-        return new AuditedRow(key, 1, HeldValue.of("value", false), 0, signature);
+        return new AuditedRow(key, 1, HeldValue.of("value", false), 0, signature, false);
     }
 
     private final List<AuditedRow> rows = List.of(row("a", 1), row("b", 2), row("c", 3));

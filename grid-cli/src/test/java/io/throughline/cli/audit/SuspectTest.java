@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.audit.Aspect.Kind;
 import io.throughline.cli.audit.Suspect.Verdict;
+import io.throughline.mapstore.table.AuditedRow;
+import io.throughline.mapstore.table.HeldValue;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ class SuspectTest {
     private final Suspect suspect = new Suspect("shard-1", "key", Duration.ofSeconds(6));
 
     private static AuditedRow row(HeldValue value, long writtenAt) {
-        return new AuditedRow("key", PARTITION, value, writtenAt, writtenAt);
+        return new AuditedRow("key", PARTITION, value, writtenAt, writtenAt, false);
     }
 
     private static KeyLook look(int second, HeldValue memory, AuditedRow before, AuditedRow after, AuditedRow standby) {
@@ -44,6 +46,22 @@ class SuspectTest {
         assertThat(look(0, OLD, NEW_ROW)).isEqualTo(Verdict.OPEN);
         assertThat(look(4, OLD, NEW_ROW)).isEqualTo(Verdict.OPEN);
         assertThat(look(5, HeldValue.NONE, NEW_ROW)).isEqualTo(Verdict.NOTHING);
+    }
+
+    @Test
+    void memory_that_outlasts_the_expiry_of_its_row_is_a_difference() {
+        AuditedRow expired = new AuditedRow("key", PARTITION, OLD, 1, 1, true);
+
+        look(0, OLD, expired);
+        assertThat(look(7, OLD, expired)).isEqualTo(Verdict.DIFFERENT);
+    }
+
+    @Test
+    void a_row_that_has_expired_on_the_clock_of_one_node_only_is_no_difference() {
+        AuditedRow expired = new AuditedRow("key", PARTITION, OLD, 1, 1, true);
+
+        assertThat(suspect.judge(look(0, HeldValue.NONE, expired, expired, OLD_ROW)))
+                .isEqualTo(Verdict.NOTHING);
     }
 
     @Test
@@ -111,7 +129,7 @@ class SuspectTest {
     @Test
     void a_row_in_another_partition_or_on_another_shard_is_one_however_often_it_is_written() {
         for (int second : new int[] {0, 7}) {
-            AuditedRow row = new AuditedRow("key", PARTITION + 1, NEW, second, second);
+            AuditedRow row = new AuditedRow("key", PARTITION + 1, NEW, second, second, false);
             Verdict verdict = suspect.judge(new KeyLook(
                     false,
                     PARTITION,

@@ -3,44 +3,54 @@ package io.throughline.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.client.MemberHealth;
-import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState.Phase;
+import io.throughline.cli.shards.ExistingMaps;
 import io.throughline.cli.shards.NodeState;
-import io.throughline.cli.shards.NodeState.Role;
+import io.throughline.cli.source.GridSource.Supervision;
+import io.throughline.cli.source.Members;
+import io.throughline.cli.source.ShardNode;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WriteSafetyTest {
 
-    private static final MemberHealth WELL = new MemberHealth(true, true, "", "", List.of());
+    private static final MemberHealth WELL = new MemberHealth(true, true, "", "", List.of(), List.of());
+    private static final ShardNode NODE = new ShardNode("shard-1/node-1", new HostAndPort("127.0.0.1", 1), true, 1);
 
-    private static WriteSafety of(boolean acknowledgesAlone, MemberHealth member, Role role, List<Finding> faults) {
+    private static WriteSafety of(boolean acknowledgesAlone, MemberHealth member, NodeState... nodes) {
         return new GridReport(
-                        GridDirectory.at(Path.of(".grid")),
-                        Phase.RUNNING,
-                        1,
-                        acknowledgesAlone,
-                        List.of(new GridReport.Member("member-1", "127.0.0.1:5701", "", 1, member)),
-                        List.of(new GridReport.Shard(
-                                "shard-1",
-                                List.of(new GridReport.Node(
-                                        new NodeState(
-                                                "shard-1/node-1", "127.0.0.1:1", role, List.of(), faults, false, ""),
-                                        1)),
-                                null)))
+                        Path.of(".grid"),
+                        Path.of("throughline.yaml"),
+                        new Supervision(Phase.RUNNING, 1),
+                        Durability.STANDBYS,
+                        List.of(new GridReport.Member(
+                                new Members.Member("member-1", "127.0.0.1:5701", "", 1, null, ""), member)),
+                        List.of(new ShardStatus("shard-1", List.of(nodes), acknowledgesAlone, null)),
+                        "",
+                        new ExistingMaps(List.of(), Map.of()))
                 .safety();
     }
 
-    private static List<Finding> fault(String check) {
-        return List.of(new Finding(Level.BREAKS_PROMISE, "shard-1", check, "it is so"));
+    private static NodeState primary(String... faults) {
+        return NodeState.primary(
+                NODE,
+                "noon",
+                List.of(),
+                Stream.of(faults)
+                        .map(check -> new Finding(Level.BREAKS_PROMISE, "shard-1", check, "it is so"))
+                        .toList());
     }
 
     @Test
     void a_shard_without_standbys_takes_no_write_so_none_is_lost() {
-        WriteSafety safety = of(true, WELL, Role.PRIMARY, fault("standbys"));
+        WriteSafety safety = of(true, WELL, primary("standbys"));
 
         assertThat(safety.safe()).isTrue();
         assertThat(safety.taken()).isFalse();
@@ -49,27 +59,37 @@ class WriteSafetyTest {
 
     @Test
     void who_has_chosen_to_go_on_without_replication_has_writes_on_one_machine() {
-        assertThat(of(true, WELL, Role.PRIMARY, fault("replication")).safe()).isFalse();
-        assertThat(of(false, WELL, Role.PRIMARY, fault("replication")).safe()).isTrue();
+        assertThat(of(true, WELL, primary("replication")).safe()).isFalse();
+        assertThat(of(true, WELL, primary("replication")).taken()).isTrue();
+        assertThat(of(false, WELL, primary("replication")).safe()).isTrue();
+        assertThat(of(false, WELL, primary("replication")).taken()).isFalse();
     }
 
     @Test
     void a_shard_without_a_primary_is_named() {
-        assertThat(of(false, WELL, Role.STANDBY, List.of()).reason()).startsWith("shard-1 has no primary.");
+        assertThat(of(false, WELL, NodeState.standby(NODE, "", false)).reason()).startsWith("shard-1 has no primary.");
+    }
+
+    @Test
+    void two_primaries_are_not_safe_but_one_with_two_addresses_is() {
+        NodeState another = NodeState.primary(NODE, "midnight", List.of(), List.of());
+
+        assertThat(of(false, WELL, primary(), another).safe()).isFalse();
+        assertThat(of(false, WELL, primary(), primary()).safe()).isTrue();
     }
 
     @Test
     void where_no_member_serves_nothing_is_acknowledged() {
-        MemberHealth alone = new MemberHealth(false, false, "", "majority: it isn't heard", List.of());
+        MemberHealth alone = MemberHealth.notReady("majority: it isn't heard");
 
-        assertThat(of(false, alone, Role.PRIMARY, List.of()).verdict()).startsWith("No write is acknowledged now");
-        assertThat(of(false, alone, Role.PRIMARY, List.of()).reason()).contains("member-1: majority: it isn't heard.");
+        assertThat(of(false, alone, primary()).verdict()).startsWith("No write is acknowledged now");
+        assertThat(of(false, alone, primary()).reason()).contains("member-1: majority: it isn't heard.");
     }
 
     @Test
     void what_a_stranger_in_the_cluster_acknowledges_is_on_no_shard() {
-        MemberHealth besideAStranger = new MemberHealth(false, true, "in memory only", "", List.of());
+        MemberHealth besideAStranger = new MemberHealth(false, true, "in memory only", "", List.of(), List.of());
 
-        assertThat(of(false, besideAStranger, Role.PRIMARY, List.of()).safe()).isFalse();
+        assertThat(of(false, besideAStranger, primary()).safe()).isFalse();
     }
 }

@@ -96,6 +96,23 @@ class GridFilesTest {
     }
 
     @Test
+    void clients_and_commands_take_the_cluster_name_of_hazelcast_yaml() throws IOException {
+        GridDirectory directory = GridDirectory.at(folder);
+        String shipped = Files.readString(directory.hazelcastYaml());
+        for (String name : List.of("dev", "'dev'", "\"dev\" # as the shop expects", "dev \r")) {
+            Files.writeString(
+                    directory.hazelcastYaml(), shipped.replace("cluster-name: throughline", "cluster-name: " + name));
+
+            start(5701);
+
+            assertThat(ClusterName.of(directory)).isEqualTo("dev");
+            assertThat(directory.config().resolve("hazelcast-client.yaml"))
+                    .content()
+                    .contains("\n  cluster-name: 'dev'\n");
+        }
+    }
+
+    @Test
     void what_a_user_has_written_above_the_marks_is_kept_too() throws IOException {
         Files.writeString(settings, "# ours\nstrict-lease: true\n" + Files.readString(settings));
 

@@ -3,9 +3,11 @@ package io.throughline.cli.top;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.top.GridTable.Line;
 import io.throughline.cli.top.GridTable.Mood;
+import io.throughline.mapstore.config.Durability;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,7 @@ class GridTableTest {
                              "fallbacks": 41, "breakersOpen": 2,
                              "refusals": [{"code": "VALUE_TOO_LARGE", "count": 7}]}]},
                {"name": "member-2", "address": "127.0.0.1:5702", "state": "gone", "samples": [{"puts": 999, "gets": 999, "fallbacks": 999}]},
-               {"name": "member-3", "address": "127.0.0.1:5703", "state": "ready", "heapMaxBytes": 1000,
+               {"name": "member-3", "address": "127.0.0.1:5703", "state": "ready", "heapMaxBytes": 1000, "uptimeMillis": 9,
                 "samples": [{"puts": 0, "gets": 900, "fromMemory": null, "heapBytes": 10, "fallbacks": 42, "breakersOpen": 2}]}],
              "shards": [{"name": "shard-1", "writable": false, "reason": "no primary answers: \\u001b[2Jconnection refused, and more that nobody can read at once",
                          "primary": "", "standbys": []}],
@@ -37,6 +39,20 @@ class GridTableTest {
 
     private static String text(List<Line> lines) {
         return String.join("\n", lines.stream().map(Line::text).toList());
+    }
+
+    @Test
+    void it_says_what_safe_means_and_shows_a_warning_but_no_figures_that_nobody_can_see()
+            throws JsonProcessingException {
+        JsonNode grid = new ObjectMapper().readTree("""
+                {"durability": "provider", "promise": "%s",
+                 "shards": [{"name": "shard-1", "writable": true, "reason": "a warning", "replicationVisible": false, "standbys": []},
+                            {"name": "shard-2", "writable": true, "standbys": [{"lagBytes": -1}]}]}
+                """.formatted(Durability.PROVIDER.promise()));
+
+        assertThat(text(GridTable.of(grid, 80, 100, ZoneOffset.UTC)).replaceAll("\\s+", " "))
+                .contains("durability provider: a write is safe when " + Durability.PROVIDER.promise())
+                .endsWith("shard-1 taken - - a warning shard-2 taken 1 -");
     }
 
     @Test
@@ -55,7 +71,7 @@ class GridTableTest {
                 member-3    ready          0     900    -     -     -      -     -      0   1%
 
                 shard       writes    primary                  standbys    behind
-                shard-1     none                                      0       0 B
+                shard-1     none                                      0         -
                   no primary answers:  [2Jconnection refused, and more that nobody can read at …
 
                 refused in 5 s: 7 VALUE_TOO_LARGE
@@ -68,8 +84,29 @@ class GridTableTest {
     }
 
     @Test
+    void long_names_of_members_keep_the_end_that_tells_them_apart() throws JsonProcessingException {
+        String containers = GRID.replace("\"member-", "\"throughline-member-");
+
+        assertThat(text(GridTable.of(new ObjectMapper().readTree(containers), 80, 100, ZoneOffset.UTC)))
+                .contains("…e-member-1 ready", "…e-member-3 ready");
+    }
+
+    @Test
     void a_wide_terminal_shows_more_and_a_low_one_fewer_events() throws JsonProcessingException {
         assertThat(text(lines(120, 18))).contains("127.0.0.1:5701", "clients").endsWith("left the grid, or was lost");
         assertThat(text(lines(80, 13))).doesNotContain("events");
+    }
+
+    @Test
+    void a_shards_change_feed_has_the_largest_lag_and_each_problem() throws JsonProcessingException {
+        JsonNode grid = new ObjectMapper().readTree("""
+                {"members": [
+                  {"state": "ready", "changeFeeds": [{"shard": "s", "lagSeconds": 1.5, "leasesEnded": 2, "mismatches": 0, "problem": ""}]},
+                  {"state": "ready", "changeFeeds": [{"shard": "s", "lagSeconds": 9, "leasesEnded": 3, "mismatches": 1, "problem": "cut"}]},
+                  {"state": "gone", "changeFeeds": [{"shard": "s", "lagSeconds": 99}]}]}
+                """);
+
+        assertThat(text(GridTable.of(grid, 80, 100, ZoneOffset.UTC)))
+                .endsWith("change feed of s: lag 9.0 s, leases ended: 5, mismatches: 1\n  cut");
     }
 }

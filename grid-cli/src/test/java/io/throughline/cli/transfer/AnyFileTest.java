@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** What holds for every file, tried with thousands that are made up. */
 class AnyFileTest {
 
-    private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false);
+    private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false, null);
 
     private static final String[] PIECES = {
         "a",
@@ -78,20 +81,23 @@ class AnyFileTest {
     void what_is_exported_is_imported_the_same_in_any_encoding() throws IOException {
         for (int round = 0; round < 2_000; round++) {
             List<String> entries = new ArrayList<>();
-            StringBuilder csv = new StringBuilder(new CsvWriter().header());
+            StringBuilder csv = new StringBuilder(new CsvWriter(false).header());
             StringBuilder ndjson = new StringBuilder();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 String key = "k" + text(3);
                 String value = text(6);
                 entries.add(key + "=" + value);
-                csv.append(new CsvWriter().entry(key, value));
-                ndjson.append(new NdjsonWriter(MapFormat.TEXT).entry(key, value));
+                csv.append(new CsvWriter(false).entry(key, value, null));
+                ndjson.append(new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.TEXT)).entry(key, value, null));
             }
             Charset charset = List.of(UTF_8, UTF_16LE, UTF_16BE).get(round % 3);
             LineReader lines = lines(csv.toString().getBytes(charset));
             assertThat(entries(new CsvReader(lines, CsvHeader.read(lines, KEY_AND_VALUE), false, said -> {})))
                     .isEqualTo(entries);
-            assertThat(entries(new NdjsonReader(lines(ndjson.toString().getBytes(charset)), MapFormat.TEXT)))
+            assertThat(entries(new NdjsonReader(
+                            lines(ndjson.toString().getBytes(charset)),
+                            KeyType.text(),
+                            ValueType.of(ValueFormat.TEXT))))
                     .isEqualTo(entries);
         }
     }
@@ -129,7 +135,7 @@ class AnyFileTest {
         in.skipNBytes(from.offset());
         LineReader lines = new LineReader(in, from.offset(), from.line(), Limits.DEFAULT);
         if (header.isEmpty()) {
-            return new NdjsonReader(lines, MapFormat.TEXT);
+            return new NdjsonReader(lines, KeyType.text(), ValueType.of(ValueFormat.TEXT));
         }
         CsvHeader columns =
                 CsvHeader.read(new LineReader(new ByteArrayInputStream(file), 0, 1, Limits.DEFAULT), KEY_AND_VALUE);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class CsvTest {
 
-    private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false);
+    private static final CsvOptions KEY_AND_VALUE = new CsvOptions("key", "value", null, null, false, null);
 
     private final List<String> said = new ArrayList<>();
     private LineLimit limit = Limits.DEFAULT;
@@ -26,7 +26,7 @@ class CsvTest {
     }
 
     private CsvReader open(String file, String key, String value) throws IOException {
-        return open(file.getBytes(UTF_8), new CsvOptions(key, value, null, null, false));
+        return open(file.getBytes(UTF_8), new CsvOptions(key, value, null, null, false, null));
     }
 
     private List<Parsed> read(byte[] file, CsvOptions options) throws IOException {
@@ -57,7 +57,7 @@ class CsvTest {
 
     @Test
     void what_is_written_is_read_again() throws IOException {
-        CsvWriter writer = new CsvWriter();
+        CsvWriter writer = new CsvWriter(false);
         List<String> awkward = List.of(
                 "plain",
                 "",
@@ -72,7 +72,7 @@ class CsvTest {
                 "x\u00A0",
                 "a;b\tc|d");
         StringBuilder file = new StringBuilder(writer.header());
-        awkward.forEach(text -> file.append(writer.entry(text + "k" + text, text)));
+        awkward.forEach(text -> file.append(writer.entry(text + "k" + text, text, null)));
 
         assertThat(entries(file.toString()))
                 .isEqualTo(awkward.stream()
@@ -100,8 +100,8 @@ class CsvTest {
         assertThat(entries("key;value\na;1,5\n")).containsExactly("a=1,5");
         assertThat(entries("key\tvalue\na\t1;5\n")).containsExactly("a=1;5");
         assertThat(entries("id|key|value\n7|a|\"1|5\"\n")).containsExactly("a=1|5");
-        assertThat(entries(
-                        read("key^value\na^1,5\n".getBytes(UTF_8), new CsvOptions("key", "value", '^', null, false))))
+        assertThat(entries(read(
+                        "key^value\na^1,5\n".getBytes(UTF_8), new CsvOptions("key", "value", '^', null, false, null))))
                 .containsExactly("a=1,5");
         assertThatThrownBy(() -> read("key^value\na^1\n"))
                 .hasMessageContaining("no column 'key', only key^value")
@@ -133,8 +133,9 @@ class CsvTest {
         assertThat(entries("\"key\",\"value\"\n\"a\",\"1\"\n\"key\",\"value\"\n")
                         .get(1))
                 .startsWith("3: the header comes again");
-        CsvWriter writer = new CsvWriter();
-        assertThat(entries(writer.header() + writer.entry("key", "value"))).containsExactly("key=value");
+        CsvWriter writer = new CsvWriter(false);
+        assertThat(entries(writer.header() + writer.entry("key", "value", null)))
+                .containsExactly("key=value");
     }
 
     @Test
@@ -196,7 +197,7 @@ class CsvTest {
         String file =
                 "key\tvalue\nlines\tone\\ntwo\\\\n\\t\nnull\t\\N\nempty\t\njson\t{\"a\": \"\\\\n\"}\nquoted\t\"x\"\n";
 
-        assertThat(entries(read(file.getBytes(UTF_8), new CsvOptions("key", "value", null, true, true))))
+        assertThat(entries(read(file.getBytes(UTF_8), new CsvOptions("key", "value", null, true, true, null))))
                 .containsExactly("lines=one\ntwo\\n\t", "empty=", "json={\"a\": \"\\n\"}", "quoted=\"x\"");
         assertThat(said).isEmpty();
         assertThat(entries(file))
@@ -222,13 +223,15 @@ class CsvTest {
         String paths = "a\tC:\\Users\nb\tC:\\new\n";
 
         assertThat(entries(read(
-                        ("key\tvalue\n" + paths).getBytes(UTF_8), new CsvOptions("key", "value", null, false, false))))
+                        ("key\tvalue\n" + paths).getBytes(UTF_8),
+                        new CsvOptions("key", "value", null, false, false, null))))
                 .containsExactly("a=C:\\Users", "b=C:\\new");
         assertThat(entries("\"key\"\t\"value\"\n" + paths)).containsExactly("a=C:\\Users", "b=C:\\new");
         assertThat(entries("key\tvalue\n" + paths).get(0)).isEqualTo("a=C:\\Users");
         assertThat(entries("key,value\nb,C:\\new\nn,\\N\n")).containsExactly("b=C:\\new", "n=\\N");
         assertThat(entries(read(
-                        ("key\tvalue\n" + paths).getBytes(UTF_8), new CsvOptions("key", "value", null, true, false))))
+                        ("key\tvalue\n" + paths).getBytes(UTF_8),
+                        new CsvOptions("key", "value", null, true, false, null))))
                 .satisfiesExactly(
                         unknown -> assertThat(unknown)
                                 .startsWith("2: has a backslash")
@@ -246,7 +249,7 @@ class CsvTest {
                 .asString()
                 .startsWith("line 2: no value")
                 .contains("--skip-null");
-        assertThat(entries(read(file.getBytes(UTF_8), new CsvOptions("key", "value", null, null, true))))
+        assertThat(entries(read(file.getBytes(UTF_8), new CsvOptions("key", "value", null, null, true, null))))
                 .containsExactly("empty=");
     }
 

@@ -30,7 +30,7 @@ class ExportRunTest {
             output.write("second\n");
             ProgressLine progress = new ProgressLine(new PrintStream(new ByteArrayOutputStream()), false);
             ExportCheckpoint start = new ExportCheckpoint("kv", "NDJSON", 6, "", 1, List.of());
-            new ExportRun(output, start, Optional.of(checkpoint), progress).run(1, range -> {
+            new ExportRun(output, () -> "", start, Optional.of(checkpoint), progress).run(1, range -> {
                 throw new AssertionError("there is no range to read");
             });
         }
@@ -51,7 +51,7 @@ class ExportRunTest {
         ExportCheckpoint start = new ExportCheckpoint("kv", "NDJSON", 0, "", 0, List.of(RangeProgress.none(range)));
         ProgressLine progress = new ProgressLine(new PrintStream(new ByteArrayOutputStream()), false);
         try (ExportFile output = ExportFile.stream(new ByteArrayOutputStream(), false)) {
-            ExportRun run = new ExportRun(output, start, Optional.empty(), progress);
+            ExportRun run = new ExportRun(output, () -> "", start, Optional.empty(), progress);
 
             assertThatThrownBy(() -> run.run(1, number -> withoutConnections(run, range)))
                     .isInstanceOfSatisfying(
@@ -63,6 +63,7 @@ class ExportRunTest {
 
     @SuppressWarnings("NullAway")
     private static RangeReader withoutConnections(ExportRun run, KeyRange range) {
-        return new RangeReader(null, null, null, new CsvWriter(), run.blocks(), 0, RangeProgress.none(range));
+        return new RangeReader(
+                null, null, null, null, new CsvWriter(false), run.blocks(), 0, RangeProgress.none(range));
     }
 }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -56,15 +59,21 @@ class ImportJobTest {
 
     private ImportJob.Report run(Path file, boolean restart) {
         FileFormat format = FileFormat.ofName(file.toString()).orElseThrow();
-        CsvOptions csv = new CsvOptions("key", "value", null, null, false);
+        CsvOptions csv = new CsvOptions("key", "value", null, null, false, null);
         Sink sink = (key, value) -> {
             LockSupport.parkNanos(nanosEach);
-            beforeWrite.accept(key);
-            stored.put(key, value);
+            beforeWrite.accept((String) key);
+            stored.put((String) key, value);
             return CompletableFuture.completedFuture(value);
         };
         ImportJob job = new ImportJob(
-                new ImportFile(file, format, null, MapFormat.TEXT, csv, Limits.DEFAULT),
+                new ImportFile(
+                        file,
+                        format,
+                        null,
+                        new EntryDecoder(KeyType.text(), ValueType.of(ValueFormat.TEXT)),
+                        csv,
+                        Limits.DEFAULT),
                 "kv",
                 sink,
                 new ImportJob.Options(8, skipBad, restart, Duration.ofSeconds(1)),
@@ -222,8 +231,8 @@ class ImportJobTest {
                 file,
                 FileFormat.CSV,
                 null,
-                MapFormat.TEXT,
-                new CsvOptions("key", "value", null, null, false),
+                new EntryDecoder(KeyType.text(), ValueType.of(ValueFormat.TEXT)),
+                new CsvOptions("key", "value", null, null, false, null),
                 Limits.DEFAULT);
         Position behindA = new Position(14, 3);
         Position behindB = new Position(18, 4);

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.HazelcastException;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ImporterTest {
 
     private final ScheduledExecutorService later = Executors.newScheduledThreadPool(4);
-    private final Map<String, Object> stored = new ConcurrentHashMap<>();
+    private final Map<Object, Object> stored = new ConcurrentHashMap<>();
     private final List<String> complaints = new ArrayList<>();
     private final Random random = new Random(3);
     private Window window = new Window(16, 512 << 20, Duration.ofMinutes(1));
@@ -38,7 +42,7 @@ class ImporterTest {
         later.shutdownNow();
     }
 
-    private CompletableFuture<Object> storeLater(String key, Object value) {
+    private CompletableFuture<Object> storeLater(Object key, Object value) {
         CompletableFuture<Object> answer = new CompletableFuture<>();
         var unused = later.schedule(
                 () -> {
@@ -52,13 +56,45 @@ class ImporterTest {
 
     private Importer importer(Sink sink, boolean skipBad, Duration retryFor) {
         return new Importer(
-                sink, MapFormat.TEXT, window, skipBad, retryFor, new BadLines(complaints::add), Position.START);
+                sink,
+                new EntryDecoder(KeyType.text(), ValueType.of(ValueFormat.TEXT)),
+                window,
+                skipBad,
+                retryFor,
+                new BadLines(complaints::add),
+                Position.START);
     }
 
     private static EntryReader lines(String text) {
         return new NdjsonReader(
                 new LineReader(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), 0, 1, Limits.DEFAULT),
-                MapFormat.TEXT);
+                KeyType.text(),
+                ValueType.of(ValueFormat.TEXT));
+    }
+
+    @Test
+    void two_spellings_of_a_number_are_one_key_and_the_user_is_told() throws Exception {
+        KeyType longs = KeyType.of(KeyFormat.LONG);
+        ValueType text = ValueType.of(ValueFormat.TEXT);
+        byte[] file =
+                "{\"key\":7,\"value\":\"a\"}\n{\"key\":\"007\",\"value\":\"b\"}\n".getBytes(StandardCharsets.UTF_8);
+        BadLines badLines = new BadLines(complaints::add);
+
+        try (Importer importer = new Importer(
+                this::storeLater,
+                new EntryDecoder(longs, text),
+                window,
+                false,
+                Duration.ofSeconds(5),
+                badLines,
+                Position.START)) {
+            importer.run(
+                    new NdjsonReader(new LineReader(new ByteArrayInputStream(file), 0, 1, Limits.DEFAULT), longs, text),
+                    () -> {});
+        }
+
+        assertThat(stored).containsExactly(Map.entry(7L, "b"));
+        assertThat(complaints).singleElement().asString().contains("line 2: the key '007' is stored as 7");
     }
 
     private static String entries(int count, int keys) {
@@ -98,7 +134,7 @@ class ImporterTest {
 
     @Test
     void what_the_grid_can_not_take_now_is_tried_again() throws Exception {
-        Map<String, Integer> calls = new ConcurrentHashMap<>();
+        Map<Object, Integer> calls = new ConcurrentHashMap<>();
         Sink grumpy = (key, value) -> switch (calls.merge(key, 1, Integer::sum)) {
             case 1 -> CompletableFuture.failedFuture(new HazelcastException("[REFUSED OVERLOADED] …"));
             case 2 -> throw new HazelcastException("[UNKNOWN WRITE_TIMEOUT] …");
@@ -113,7 +149,7 @@ class ImporterTest {
 
     @Test
     void an_overloaded_grid_gets_fewer_entries_at_once() throws Exception {
-        Set<String> refused = ConcurrentHashMap.newKeySet();
+        Set<Object> refused = ConcurrentHashMap.newKeySet();
         Sink overloaded = (key, value) -> refused.add(key)
                 ? CompletableFuture.failedFuture(new HazelcastException("[REFUSED OVERLOADED] …"))
                 : key.equals("0") ? storeLater(key, value) : new CompletableFuture<>();
@@ -148,6 +184,40 @@ class ImporterTest {
             assertThat(stop.get().message()).startsWith("line 4: given up");
             assertThat(importer.position().line()).isEqualTo(4);
         }
+    }
+
+    private static CompletableFuture<Object> violation(String state) {
+        return CompletableFuture.failedFuture(new HazelcastException(
+                "[REFUSED DATABASE_REFUSED] put: PostgreSQL refused it with SQLState " + state + ": no."));
+    }
+
+    @Test
+    void a_row_that_overtakes_its_parent_is_written_after_it() throws Exception {
+        Sink chain = (key, value) ->
+                key.equals("0") || stored.containsKey(Integer.toString(Integer.parseInt((String) key) - 1))
+                        ? storeLater(key, value)
+                        : violation("23503");
+        try (Importer importer = importer(chain, false, Duration.ZERO)) {
+            assertThat(importer.run(lines(entries(50, 50)), () -> {})).isEmpty();
+        }
+        assertThat(stored).hasSize(50);
+    }
+
+    @Test
+    void the_first_bad_line_is_reported_once_although_a_later_one_fails_sooner() throws Exception {
+        CompletableFuture<Object> first = new CompletableFuture<>();
+        Sink sink = (key, value) -> key.equals("0") ? first : violation(key.equals("1") ? "23503" : "23514");
+        AtomicInteger taken = new AtomicInteger();
+        try (Importer importer = importer(sink, false, Duration.ofHours(1))) {
+            Optional<Stop> stop = importer.run(lines(entries(3, 3)), () -> {
+                if (taken.incrementAndGet() == 3) {
+                    first.complete("stored");
+                }
+            });
+
+            assertThat(stop.orElseThrow().message()).startsWith("line 2: ").contains("move that row up");
+        }
+        assertThat(complaints).isEmpty();
     }
 
     @Test

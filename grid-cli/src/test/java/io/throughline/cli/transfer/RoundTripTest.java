@@ -4,11 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.hazelcast.core.HazelcastJsonValue;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.PlainObjects;
+import io.throughline.mapstore.row.ValueType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -16,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,7 +49,7 @@ class RoundTripTest {
         }
 
         @Override
-        public String entry(String key, String value) {
+        public String entry(String key, String value, @Nullable Instant expiresAt) {
             return field(key) + "," + field(value) + "\n";
         }
 
@@ -53,27 +62,72 @@ class RoundTripTest {
     @ParameterizedTest
     @EnumSource
     void in_every_format_with_and_without_gzip(FileFormat format) throws IOException {
-        for (MapFormat values : MapFormat.values()) {
+        for (ValueFormat kind : List.of(ValueFormat.TEXT, ValueFormat.JSON, ValueFormat.BINARY)) {
+            ValueType values = ValueType.of(kind);
             for (int round = 0; round < 100; round++) {
-                check(format.writer(values, warning -> {}), format, values, entries(values), round % 4 == 0);
+                check(
+                        format.writer(KeyType.text(), values, false, warning -> {}),
+                        format,
+                        values,
+                        entries(kind),
+                        round % 4 == 0);
             }
         }
+    }
+
+    @Test
+    void serialized_objects_keep_every_byte() throws IOException {
+        KeyType keys = KeyType.of(KeyFormat.ANY);
+        ValueType values = ValueType.of(ValueFormat.ANY);
+        EntryDecoder decoder = new EntryDecoder(keys, values);
+        for (int round = 0; round < 2_000; round++) {
+            Serialized key = serialized();
+            Serialized value = serialized();
+            byte[] line = new NdjsonWriter(keys, values)
+                    .entry(keys.print(key), values.print(value), null)
+                    .getBytes(UTF_8);
+
+            Parsed read = new NdjsonReader(
+                            new LineReader(new ByteArrayInputStream(line), 0, 1, Limits.DEFAULT), keys, values)
+                    .read();
+
+            assertThat(read).isInstanceOfSatisfying(Parsed.Entry.class, entry -> {
+                assertThat(decoder.key(entry).object()).isEqualTo(key);
+                assertThat(decoder.value(entry)).isEqualTo(value);
+            });
+        }
+    }
+
+    private Serialized serialized() {
+        byte[] noise = new byte[Serialized.PAYLOAD_OFFSET + random.nextInt(20)];
+        random.nextBytes(noise);
+        return switch (random.nextInt(4)) {
+            case 0 -> new Serialized(noise);
+            case 1 -> PlainObjects.serialize(random.nextLong());
+            case 2 -> PlainObjects.serialize(new HazelcastJsonValue(document(1)));
+            default -> PlainObjects.serialize(any(List.of("", "long:", "bytes:", "text:")) + text(4));
+        };
     }
 
     @Test
     void from_the_csv_of_the_first_release() throws IOException {
         List<Map.Entry<String, String>> unquoted =
                 List.of(Map.entry(" lead", "1"), Map.entry("key", "value"), Map.entry("\u00A0", "\u00A0"));
-        check(new FirstCsvWriter(), FileFormat.CSV, MapFormat.TEXT, unquoted, false);
+        check(new FirstCsvWriter(), FileFormat.CSV, ValueType.of(ValueFormat.TEXT), unquoted, false);
         for (int round = 0; round < 300; round++) {
-            check(new FirstCsvWriter(), FileFormat.CSV, MapFormat.TEXT, entries(MapFormat.TEXT), false);
+            check(
+                    new FirstCsvWriter(),
+                    FileFormat.CSV,
+                    ValueType.of(ValueFormat.TEXT),
+                    entries(ValueFormat.TEXT),
+                    false);
         }
     }
 
     private static void check(
             EntryWriter writer,
             FileFormat format,
-            MapFormat values,
+            ValueType values,
             List<Map.Entry<String, String>> entries,
             boolean gzip)
             throws IOException {
@@ -81,12 +135,13 @@ class RoundTripTest {
         try (ExportFile output = ExportFile.stream(bytes, gzip)) {
             output.write(writer.header());
             for (Map.Entry<String, String> entry : entries) {
-                output.write(writer.entry(entry.getKey(), entry.getValue()));
+                output.write(writer.entry(entry.getKey(), entry.getValue(), null));
             }
         }
-        CsvOptions csv = new CsvOptions("key", "value", null, null, false);
+        CsvOptions csv = new CsvOptions("key", "value", null, null, false, null);
         InputStream in = Compression.unpacked(new ByteArrayInputStream(bytes.toByteArray()));
-        EntryReader reader = new ImportFile(Path.of("-"), format, null, values, csv, Limits.DEFAULT)
+        EntryReader reader = new ImportFile(
+                        Path.of("-"), format, null, new EntryDecoder(KeyType.text(), values), csv, Limits.DEFAULT)
                 .reader(in, Position.START, warning -> {});
         List<Object> read = new ArrayList<>();
         for (Parsed next = reader.read(); next != null; next = reader.read()) {
@@ -95,15 +150,15 @@ class RoundTripTest {
         assertThat(read).isEqualTo(entries);
     }
 
-    private List<Map.Entry<String, String>> entries(MapFormat values) {
+    private List<Map.Entry<String, String>> entries(ValueFormat values) {
         return IntStream.range(0, random.nextInt(40))
                 .mapToObj(i -> Map.entry(any(PIECES) + text(2), value(values)))
                 .toList();
     }
 
-    private String value(MapFormat values) {
+    private String value(ValueFormat values) {
         return switch (values) {
-            case TEXT -> text(6);
+            case TEXT, ANY -> text(6);
             case JSON -> document(2);
             case BINARY -> Base64.getEncoder().encodeToString(text(6).getBytes(UTF_8));
         };

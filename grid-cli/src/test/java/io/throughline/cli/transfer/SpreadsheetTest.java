@@ -2,6 +2,9 @@ package io.throughline.cli.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,10 +17,12 @@ class SpreadsheetTest {
     void plain_csv_stays_exact_and_warns_once_of_formulas() {
         for (String formula : List.of("=1+1", "@SUM(A1)", "+A1", "-2+3", "\t=1")) {
             said.clear();
-            EntryWriter writer = FileFormat.CSV.writer(MapFormat.TEXT, said::add);
+            EntryWriter writer =
+                    FileFormat.CSV.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), false, said::add);
 
-            assertThat(writer.entry("first", formula)).isEqualTo(new CsvWriter().entry("first", formula));
-            writer.entry(formula, "second");
+            assertThat(writer.entry("first", formula, null))
+                    .isEqualTo(new CsvWriter(false).entry("first", formula, null));
+            writer.entry(formula, "second", null);
 
             assertThat(said).singleElement().asString().contains("value of key 'first'", "--format spreadsheet");
         }
@@ -25,18 +30,19 @@ class SpreadsheetTest {
 
     @Test
     void numbers_and_ordinary_text_cause_no_warning() {
-        EntryWriter writer = FileFormat.CSV.writer(MapFormat.TEXT, said::add);
+        EntryWriter writer = FileFormat.CSV.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), false, said::add);
 
-        List.of("", "-", "-5", "+1.5e3", "a=b", "me@example.org").forEach(text -> writer.entry("key", text));
+        List.of("", "-", "-5", "+1.5e3", "a=b", "me@example.org").forEach(text -> writer.entry("key", text, null));
 
         assertThat(said).isEmpty();
     }
 
     @Test
     void the_spreadsheet_form_marks_every_place_where_a_cell_may_begin() {
-        EntryWriter writer = FileFormat.SPREADSHEET.writer(MapFormat.TEXT, said::add);
+        EntryWriter writer =
+                FileFormat.SPREADSHEET.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), false, said::add);
 
-        assertThat(writer.entry("007", "=1+1;=2+2\n@A1;b")).isEqualTo("\"'007\",\"'=1+1;'=2+2\n'@A1;b\"\n");
+        assertThat(writer.entry("007", "=1+1;=2+2\n@A1;b", null)).isEqualTo("\"'007\",\"'=1+1;'=2+2\n'@A1;b\"\n");
         assertThat(said).isEmpty();
     }
 }

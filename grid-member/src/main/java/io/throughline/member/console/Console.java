@@ -5,7 +5,9 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.row.KeyType;
 import io.throughline.member.health.Page;
 import io.throughline.member.health.Readiness;
 import java.time.Clock;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -125,9 +128,17 @@ public final class Console implements AutoCloseable {
 
     /** Where a key is. */
     Page where(String map, String key) throws InterruptedException {
-        return grid.config().map(map).isEmpty()
-                ? new Page(404, "text/plain", grid.config().missing(map) + "\n")
-                : Page.json(200, KeyPlace.of(hazelcast, grid, looks, map, key));
+        Optional<GridMapConfig> config = grid.config().map(map);
+        if (config.isEmpty()) {
+            return new Page(404, "text/plain", grid.config().missing(map) + "\n");
+        }
+        Object parsed;
+        try {
+            parsed = KeyType.of(config.get().keyFormat()).parse(key);
+        } catch (IllegalArgumentException wrongKey) {
+            return new Page(400, "text/plain", wrongKey.getMessage() + "\n");
+        }
+        return Page.json(200, KeyPlace.of(hazelcast, grid, looks, map, key, parsed));
     }
 
     private GridDocument document(long since) {
@@ -149,6 +160,8 @@ public final class Console implements AutoCloseable {
         return new GridDocument(
                 grid.config().grid(),
                 self.address(),
+                grid.config().durability().key(),
+                grid.config().durability().promise(),
                 clock.millis(),
                 Samples.EVERY.toSeconds(),
                 members,
@@ -163,7 +176,7 @@ public final class Console implements AutoCloseable {
             ShardHealth health = known.stream()
                     .filter(each -> each.shard().equals(shard.name()))
                     .findFirst()
-                    .orElse(new ShardHealth(shard.name(), false, "", 0, 0, "not asked yet"));
+                    .orElse(new ShardHealth(shard.name(), false, "", 0, 0, "it has not been checked yet"));
             found.add(GridDocument.Shard.of(
                     health,
                     partitions.getOrDefault(shard.name(), 0),

@@ -17,6 +17,8 @@ public final class ConsolePages {
 
     public static final String PATH = "/console";
 
+    private static final String OTHER_PAGES = "This port also serves /health/live, /health/ready and /metrics.";
+
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot";
 
     private static final Set<String> FILES = Set.of(
@@ -47,18 +49,38 @@ public final class ConsolePages {
         this.console = console;
     }
 
+    /** The answer to {@code /}. The location is relative, so that it also works behind a proxy that adds a prefix. */
+    public static Page home() {
+        return new Page(
+                302,
+                "text/plain",
+                "This is a Throughline member. Its console is at " + PATH + "/. " + OTHER_PAGES + "\n",
+                Map.of("Location", PATH.substring(1) + "/"));
+    }
+
+    /** The answer until the member has joined. A browser asks again by itself. */
+    public static Page notJoined() {
+        return new Page(
+                503, "text/plain", "this member has not joined yet; /health/ready says why\n", Map.of("Refresh", "2"));
+    }
+
+    /** The answer of a member whose configuration turns the console off. */
+    public static Page turnedOff() {
+        return text(404, "console.enabled is false in throughline.yaml, so this member has no console. " + OTHER_PAGES);
+    }
+
     public Page page(URI uri) {
         Map<String, String> query;
         try {
             query = query(uri.getRawQuery());
         } catch (IllegalArgumentException e) {
-            return text(400, "the query isn't URL-encoded: " + e.getMessage());
+            return text(400, "the query is not URL-encoded: " + e.getMessage());
         }
         try {
             return page(uri.getPath().substring(PATH.length()), query);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return text(503, "the member is ending");
+            return text(503, "this member is shutting down");
         }
     }
 
@@ -73,7 +95,10 @@ public final class ConsolePages {
             default ->
                 FILES.contains(path.substring(1))
                         ? file(path.substring(1))
-                        : text(404, "there is " + PATH + "/, " + PATH + "/grid.json and " + PATH + "/where.json");
+                        : text(
+                                404,
+                                "This page does not exist. Try " + PATH + "/, " + PATH + "/grid.json or " + PATH
+                                        + "/where.json");
         };
     }
 

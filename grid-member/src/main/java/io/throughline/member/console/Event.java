@@ -5,7 +5,7 @@ package io.throughline.member.console;
  *
  * @param time in milliseconds since 1970
  * @param kind one word, which stays the same: {@code joined}, {@code left}, {@code fenced}, {@code refused}, {@code moved},
- *     {@code failover}, {@code shard-down}, {@code shard-up}
+ *     {@code failover}, {@code shard-down}, {@code shard-up}, {@code shard-warning}, {@code shard-warning-ended}
  * @param subject whom it happened to: a member's address or a shard's name
  * @param text for people
  */

@@ -69,24 +69,24 @@ public final class Events {
     /** Told again and again how the shards are. */
     public synchronized void shards(List<ShardHealth> now) {
         for (ShardHealth shard : now) {
-            ShardHealth before = shards.get(shard.shard());
-            if (before == null) {
-                shards.put(shard.shard(), shard);
-                if (!shard.writable()) {
-                    add("shard-down", shard.shard(), "takes no writes: " + shard.reason());
-                }
-                continue;
-            }
+            ShardHealth before = shards.getOrDefault(shard.shard(), new ShardHealth(shard.shard(), true, "", 0, 0, ""));
             if (before.writable() != shard.writable()) {
                 add(
                         shard.writable() ? "shard-up" : "shard-down",
                         shard.shard(),
                         shard.writable() ? "takes writes again" : "takes no writes: " + shard.reason());
             }
+            if (shard.writable() && !warning(shard).equals(warning(before))) {
+                if (warning(shard).isEmpty()) {
+                    add("shard-warning-ended", shard.shard(), "no longer has a warning");
+                } else {
+                    add("shard-warning", shard.shard(), "takes writes, with a warning: " + shard.reason());
+                }
+            }
             // One that is down has no primary: what it had is remembered until there is another.
             String primary = shard.primary().isEmpty() ? before.primary() : shard.primary();
             if (!before.primary().isEmpty() && !primary.equals(before.primary())) {
-                add("failover", shard.shard(), "its primary is " + primary + ", and was " + before.primary());
+                add("failover", shard.shard(), "failed over from " + before.primary() + " to " + primary);
             }
             shards.put(
                     shard.shard(),
@@ -100,6 +100,10 @@ public final class Events {
         }
     }
 
+    private static String warning(ShardHealth shard) {
+        return shard.writable() ? shard.reason() : "";
+    }
+
     private final class Migrations implements MigrationListener {
 
         @Override
@@ -111,7 +115,7 @@ public final class Events {
                 add(
                         "moved",
                         "partitions",
-                        state.getCompletedMigrations() + " copies of partitions moved in " + state.getTotalElapsedTime()
+                        state.getCompletedMigrations() + " partition replicas moved in " + state.getTotalElapsedTime()
                                 + " ms");
             }
         }

@@ -3,6 +3,7 @@ package io.throughline.member.console;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.internal.ShardReport;
+import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.mapstore.internal.ShardReport.Standby;
 import io.throughline.mapstore.internal.ShardReport.Writer;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.Map;
  *
  * @param name the grid's
  * @param by address of the member that answers
+ * @param durability as in throughline.yaml
+ * @param promise what is true of an acknowledged write with that durability
  * @param time in milliseconds since 1970
  * @param members by name; each has the fields of {@link MemberFigures}, and {@code ageMillis}
  * @param events of all members, by time
@@ -22,6 +25,8 @@ import java.util.Map;
 record GridDocument(
         String name,
         String by,
+        String durability,
+        String promise,
         long time,
         long sampleSeconds,
         List<ObjectNode> members,
@@ -29,7 +34,7 @@ record GridDocument(
         List<Event> events) {
 
     /**
-     * @param reason why it isn't writable
+     * @param reason why it is not writable; if it is writable, a warning or empty
      * @param partitions whose rows it has
      * @param nodes that throughline.yaml names, so that one is missing where fewer standbys are connected
      * @param writers addresses of the members that may write
@@ -42,7 +47,9 @@ record GridDocument(
             String primary,
             int partitions,
             int nodes,
+            boolean replicationVisible,
             List<Standby> standbys,
+            List<OtherReceiver> otherReceivers,
             List<String> writers,
             long ageMillis) {
 
@@ -55,7 +62,9 @@ record GridDocument(
                     health.primary(),
                     partitions,
                     nodes,
+                    report != null && report.replicationVisible(),
                     report == null ? List.of() : report.standbys(),
+                    report == null ? List.of() : report.otherReceivers(),
                     report == null
                             ? List.of()
                             : report.writers().stream()
@@ -86,11 +95,11 @@ record GridDocument(
      */
     static List<Event> merged(List<List<Event>> seen, Map<String, ShardLooks.Look> looks) {
         List<List<Event>> told = new ArrayList<>(seen);
-        looks.forEach((shard, look) -> {
+        looks.values().forEach(look -> {
             ShardReport report = look.report();
             if (report != null) {
                 List<Event> fenced = new ArrayList<>();
-                report.writers().forEach(writer -> fence(shard, writer, fenced));
+                report.writers().forEach(writer -> fence(writer, fenced));
                 told.add(fenced);
             }
         });
@@ -108,14 +117,14 @@ record GridDocument(
         return merged.subList(Math.max(0, merged.size() - Events.MOST), merged.size());
     }
 
-    private static void fence(String shard, Writer writer, List<Event> events) {
+    private static void fence(Writer writer, List<Event> events) {
         var fencedAt = writer.fencedAt();
         if (fencedAt != null && !writer.left() && !writer.address().isEmpty()) {
             events.add(new Event(
                     fencedAt.toEpochMilli(),
                     "fenced",
                     writer.address(),
-                    "was silent or lost, and may no longer write to " + shard));
+                    "was fenced: it was silent or lost, and may no longer write"));
         }
     }
 }

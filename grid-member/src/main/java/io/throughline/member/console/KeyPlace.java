@@ -1,12 +1,13 @@
 package io.throughline.member.console;
 
-import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.partition.InternalPartition;
-import com.hazelcast.internal.partition.PartitionReplica;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.StoredRow;
+import io.throughline.mapstore.row.KeySpelling;
+import io.throughline.mapstore.row.KeyType;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param owner address of the member that answers for it; empty while there is none
  * @param copies addresses of the members that have its backups
  * @param inMemory null where the owner didn't say in time
- * @param bytes of the value, and {@code writtenAt}, in milliseconds since 1970: null where there is no row
+ * @param bytes of the value, and {@code writtenAt}, in milliseconds since 1970: null where there is no row. A user's
+ *     table has no {@code writtenAt}.
  * @param value its beginning; null unless {@code console.show-values} is true
  * @param remark why there is no value in the row; else empty
  */
@@ -50,13 +52,16 @@ record KeyPlace(
     /**
      * @param map of throughline.yaml
      * @param threads on which member and shard are asked
+     * @param parsed the key as an application gives it to Hazelcast
      */
-    static KeyPlace of(HazelcastInstance hazelcast, Throughline grid, Executor threads, String map, String key)
+    static KeyPlace of(
+            HazelcastInstance hazelcast, Throughline grid, Executor threads, String map, String key, Object parsed)
             throws InterruptedException {
-        int partition = hazelcast.getPartitionService().getPartition(key).getPartitionId();
+        MemberMaps members = new MemberMaps(MemberInternals.of(hazelcast));
+        int partition = members.partitionOf(Serialization.forHazelcast(parsed));
         boolean withValue = grid.config().console().showValues();
-        CompletableFuture<Boolean> inMemory =
-                CompletableFuture.supplyAsync(() -> hazelcast.getMap(map).getEntryView(key) != null, threads);
+        CompletableFuture<Boolean> inMemory = CompletableFuture.supplyAsync(
+                () -> members.isInMemory(map, Serialization.forHazelcast(parsed)), threads);
         CompletableFuture<Found> row =
                 CompletableFuture.supplyAsync(() -> row(grid, map, key, partition, withValue), threads);
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -71,11 +76,13 @@ record KeyPlace(
                 replica(hazelcast, partition, 0).orElse(""),
                 copies(hazelcast, partition),
                 isInMemory,
-                grid.shardOf(partition),
+                grid.shardOf(map, partition),
                 value == null ? null : value.bytes(),
-                stored == null ? null : stored.writtenAt().toEpochMilli(),
+                stored == null || stored.writtenAt() == null
+                        ? null
+                        : stored.writtenAt().toEpochMilli(),
                 withValue && value != null ? value.value() : null,
-                found == null ? "its shard didn't answer in time" : found.remark());
+                found == null ? "its shard did not answer in time" : found.remark());
     }
 
     private record Found(@Nullable StoredRow row, String remark) {}
@@ -84,10 +91,18 @@ record KeyPlace(
         try {
             Optional<StoredRow> row = grid.row(map, key, partition, withValue);
             return row.map(stored -> new Found(stored, stored.removed() ? "removed" : ""))
-                    .orElse(new Found(null, "no row"));
+                    .orElseGet(() -> new Found(null, "no row" + hint(grid, map, key)));
         } catch (SQLException e) {
-            return new Found(null, "its shard can't be asked: " + e.getMessage());
+            return new Found(null, "its shard could not be queried: " + e.getMessage());
         }
+    }
+
+    private static String hint(Throughline grid, String map, String key) {
+        return grid.config()
+                .map(map)
+                .flatMap(config -> KeySpelling.hint(KeyType.of(config.keyFormat()), key))
+                .map(hint -> ". " + hint)
+                .orElse("");
     }
 
     private static <T> @Nullable T within(CompletableFuture<T> answer, long endNanos) throws InterruptedException {
@@ -109,12 +124,8 @@ record KeyPlace(
 
     /** Hazelcast's API tells the owner only. */
     private static Optional<String> replica(HazelcastInstance hazelcast, int partition, int number) {
-        if (!(hazelcast instanceof HazelcastInstanceProxy proxy)) {
-            throw new HazelcastException(hazelcast.getClass().getName() + " is no member");
-        }
-        InternalPartition table = proxy.getOriginal().node.getPartitionService().getPartition(partition, false);
-        PartitionReplica replica = table.getReplica(number);
-        return Optional.ofNullable(replica)
-                .map(found -> found.address().getHost() + ":" + found.address().getPort());
+        return MemberInternals.of(hazelcast)
+                .replicaAddress(partition, number)
+                .map(found -> found.getHost() + ":" + found.getPort());
     }
 }

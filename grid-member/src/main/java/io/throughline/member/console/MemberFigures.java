@@ -1,5 +1,6 @@
 package io.throughline.member.console;
 
+import io.throughline.mapstore.FeedStatus;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param clients that are connected to it, {@value #MOST_CLIENTS} at most
  * @param samples by time
  * @param events that it saw happen, by time
+ * @param changeFeeds one for each shard that has a map with {@code outside-writes: seen-at-once}
  */
 record MemberFigures(
         String name,
@@ -31,7 +33,8 @@ record MemberFigures(
         int clientCount,
         List<ClientFigures> clients,
         List<Sample> samples,
-        List<Event> events) {
+        List<Event> events,
+        List<FeedStatus> changeFeeds) {
 
     static final int MOST_CLIENTS = 50;
 
@@ -41,6 +44,7 @@ record MemberFigures(
         clients = copy(clients);
         samples = copy(samples);
         events = copy(events);
+        changeFeeds = copy(changeFeeds);
     }
 
     /** A list that an earlier version doesn't send is empty. */
@@ -74,6 +78,7 @@ record MemberFigures(
                 0,
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 
@@ -94,6 +99,7 @@ record MemberFigures(
                 clientCount,
                 clients,
                 otherSamples,
-                events);
+                events,
+                changeFeeds);
     }
 }

@@ -27,7 +27,7 @@ public record MemberIdentity(String name, String health, String version) {
         return member.getAttribute(HEALTH) != null;
     }
 
-    static MemberIdentity of(Member member) {
+    public static MemberIdentity of(Member member) {
         return new MemberIdentity(text(member, NAME), text(member, HEALTH), "");
     }
 

@@ -3,7 +3,6 @@ package io.throughline.member.console;
 import com.hazelcast.client.Client;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.partition.Partition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.Throughline;
@@ -12,6 +11,7 @@ import io.throughline.member.console.MemberFigures.ClientFigures;
 import io.throughline.member.console.MemberFigures.MapFigures;
 import io.throughline.member.console.MemberFigures.Partitions;
 import io.throughline.member.health.Readiness;
+import io.throughline.member.metrics.MapStatistics;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -84,7 +84,8 @@ final class OwnFigures {
                         .map(OwnFigures::client)
                         .toList(),
                 since < 0 ? samples.last() : samples.since(since),
-                events.latest());
+                events.latest(),
+                grid.changeFeeds());
     }
 
     private List<Partitions> partitions() {
@@ -102,13 +103,15 @@ final class OwnFigures {
     }
 
     private List<MapFigures> maps() {
-        return grid.config().maps().stream()
-                .map(GridMapConfig::name)
-                .map(name -> {
-                    LocalMapStats stats = hazelcast.getMap(name).getLocalMapStats();
-                    return new MapFigures(name, stats.getOwnedEntryCount(), stats.getOwnedEntryMemoryCost());
-                })
-                .toList();
+        MapStatistics statistics = new MapStatistics(hazelcast, grid.config());
+        List<MapFigures> maps = new ArrayList<>();
+        for (GridMapConfig declaration : grid.config().tables()) {
+            statistics
+                    .of(declaration)
+                    .forEach((name, stats) -> maps.add(
+                            new MapFigures(name, stats.getOwnedEntryCount(), stats.getOwnedEntryMemoryCost())));
+        }
+        return maps;
     }
 
     private static ClientFigures client(Client client) {

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.Search;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.member.console.Sample.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,9 @@ record Readings(
         for (Counter counter : meters.find("throughline.refusals").counters()) {
             refusals.merge(String.valueOf(counter.getId().getTag("code")), counter.count(), Double::sum);
         }
+        // Only resilient clients get these two, and they handle both without telling their callers.
+        refusals.remove(ErrorCode.ATTEMPT_OVERTAKEN.name());
+        refusals.remove(ErrorCode.ATTEMPT_REPEATED.name());
         return refusals;
     }
 

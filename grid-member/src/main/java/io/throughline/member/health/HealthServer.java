@@ -79,13 +79,16 @@ public final class HealthServer implements AutoCloseable {
             if (isCalledByAnotherName(exchange)) {
                 answer(
                         exchange,
-                        uri -> new Page(403, "text/plain", "ask for it as localhost: health is on loopback here\n"));
+                        uri -> new Page(
+                                403,
+                                "text/plain",
+                                "This port listens on loopback. Open it as localhost or 127.0.0.1.\n"));
                 return;
             }
             try {
                 sectionThreads.execute(() -> answer(exchange, pages));
             } catch (RejectedExecutionException tooMany) {
-                answer(exchange, uri -> new Page(503, "text/plain", "too many ask for this at once\n"));
+                answer(exchange, uri -> new Page(503, "text/plain", "Too many requests are waiting. Try again.\n"));
             }
         });
     }
@@ -134,7 +137,7 @@ public final class HealthServer implements AutoCloseable {
                 ? new Page(
                         404,
                         "text/plain",
-                        "there is "
+                        "This page does not exist. Try one of "
                                 + String.join(
                                         ", ", pages.keySet().stream().sorted().toList()) + "\n")
                 : page.get();

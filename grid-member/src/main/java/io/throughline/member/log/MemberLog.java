@@ -44,10 +44,11 @@ public final class MemberLog {
         console.setContext(context);
         console.setEncoder(encoder(format, member, context));
         console.start();
-        Storms storms = new Storms(console, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-        storms.setContext(context);
-        storms.start();
-        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(storms);
+        ThrottlingAppender throttled =
+                new ThrottlingAppender(console, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        throttled.setContext(context);
+        throttled.start();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(throttled);
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
         QUIET.forEach((logger, level) -> context.getLogger(logger).setLevel(level));
         levels.forEach((logger, level) -> context.getLogger(logger).setLevel(level));

@@ -7,24 +7,26 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.List;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
 import java.util.function.ToDoubleFunction;
 
-/** What each map holds and did on this member. A refill is a get that missed; the map store counts those. */
+/**
+ * What each map holds and did on this member. A refill is a get that missed; the map store counts those. The maps of a pattern are added up
+ * under the pattern, so that applications cannot create an unlimited number of time series.
+ */
 public final class MapMeters implements MeterBinder {
 
-    private final HazelcastInstance member;
-    private final List<String> maps;
+    private final MapStatistics statistics;
 
-    public MapMeters(HazelcastInstance member, List<String> maps) {
-        this.member = member;
-        this.maps = List.copyOf(maps);
+    public MapMeters(HazelcastInstance member, GridConfig config) {
+        this.statistics = new MapStatistics(member, config);
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        for (String map : maps) {
-            new OneMap(registry, new MapSnapshot(member.getMap(map)), Tags.of("map", map)).register();
+        for (GridMapConfig map : statistics.config().tables()) {
+            new OneMap(registry, new MapSnapshot(() -> statistics.of(map)), Tags.of("map", map.name())).register();
         }
     }
 
@@ -50,14 +52,14 @@ public final class MapMeters implements MeterBinder {
         }
 
         private void counter(String name, String what, ToDoubleFunction<LocalMapStats> value) {
-            FunctionCounter.builder("throughline.map." + name, snapshot, stats -> value.applyAsDouble(stats.current()))
+            FunctionCounter.builder("throughline.map." + name, snapshot, new MapSnapshot.Total(value))
                     .description(what)
                     .tags(tags)
                     .register(registry);
         }
 
         private void gauge(String name, String what, ToDoubleFunction<LocalMapStats> value) {
-            Gauge.builder("throughline.map." + name, snapshot, stats -> value.applyAsDouble(stats.current()))
+            Gauge.builder("throughline.map." + name, snapshot, maps -> maps.sum(value))
                     .description(what)
                     .tags(tags)
                     .strongReference(true)

@@ -1,11 +1,12 @@
 // A chart for each figure: a line for each member, told apart by dashes as well as by colour.
 
 import { element, show, svg } from "./dom.js";
-import { combined, FIGURES } from "./history.js";
+import { combined, FIGURES, titleOf } from "./history.js";
 import { millis, number, percent } from "./words.js";
 
 const DASHES = [[], [8, 4], [2, 3], [10, 3, 2, 3], [5, 5], [14, 3]];
 const HEIGHT = 150;
+const WHOLE_STEPS = Array.from({ length: 9 }, (_, power) => [1, 2, 5].map((step) => step * 10 ** power)).flat();
 const READ = { share: percent, ms: millis };
 
 export const read = (figure, value) => (READ[figure.unit] ?? number)(value);
@@ -31,9 +32,10 @@ export class Charts {
     const members = history.members;
     const times = history.times.map((time) => time / 1000);
     const each = members.length <= DASHES.length;
-    const names = each ? members.map((member) => member.name) : [`all ${members.length} members`];
+    const byName = [...members].sort((one, other) => one.name.localeCompare(other.name));
+    const names = each ? byName.map((member) => member.name) : [`all ${members.length} members`];
     this.#data = FIGURES.map((figure) => {
-      const lines = members.map((member) =>
+      const lines = (figure.heard ? members : byName).map((member) =>
         member.samples.map((sample) => (sample === undefined ? null : figure.of(sample))),
       );
       return [times, ...(each && !figure.heard ? lines : [times.map((_, at) => combined(lines.map((line) => line[at]), figure.how))])];
@@ -47,10 +49,17 @@ export class Charts {
     this.#charts.forEach(({ summary }, at) => show(summary, this.#summary(FIGURES[at], this.#data[at])));
   }
 
-  #summary(figure, [, ...lines]) {
-    const all = lines[0].map((_, at) => combined(lines.map((line) => line[at]), figure.how));
-    const most = combined(all, "most");
-    return most === null ? "none yet" : `at most ${read(figure, most)}`;
+  /** Names the highest point of the lines first, which is what the axis shows. */
+  #summary(figure, [times, ...lines]) {
+    const highest = combined(lines.flat(), "most");
+    if (highest === null) {
+      return "no data yet";
+    }
+    if (figure.how !== "sum" || lines.length === 1 || highest === 0) {
+      return `max ${read(figure, highest)}`;
+    }
+    const totals = times.map((_, at) => combined(lines.map((line) => line[at]), "sum"));
+    return `max ${read(figure, highest)} per member, ${read(figure, combined(totals, "most"))} in total`;
   }
 
   #rebuild() {
@@ -63,7 +72,7 @@ export class Charts {
     this.#place.replaceChildren();
     this.#charts = FIGURES.map((figure, at) => {
       const summary = element("span", { class: "quiet" }, this.#summary(figure, this.#data[at]));
-      const box = element("figure", {}, element("figcaption", {}, element("b", {}, figure.title), summary));
+      const box = element("figure", {}, element("figcaption", {}, element("b", {}, titleOf(figure)), summary));
       this.#place.append(box);
       const canvas = element("div", { role: "img", "aria-label": `${figure.title}; the table below has the figures` });
       box.append(canvas);
@@ -103,8 +112,8 @@ function options(figure, lines, width) {
       })),
     ],
     axes: [
-      { ...axis, size: 26, values: (_, times) => times.map((time) => new Date(time * 1000).toLocaleTimeString("en-GB").slice(0, 5)) },
-      { ...axis, size: 56, values: (_, values) => values.map((value) => read({ unit: figure.unit === "share" ? "share" : "" }, value)) },
+      { ...axis, size: 26, incrs: [60, 120, 300, 600], values: (_, times) => times.map((time) => new Date(time * 1000).toLocaleTimeString("en-GB").slice(0, 5)) },
+      { ...axis, size: 68, space: 18, ...(figure.unit === "count" && { incrs: WHOLE_STEPS }), values: (_, values) => values.map((value) => read(figure, value)) },
     ],
   };
 }

@@ -2,12 +2,16 @@
 
 import { Charts, read } from "./charts.js";
 import { element, show, table } from "./dom.js";
-import { combined, FIGURES, History, refused } from "./history.js";
-import { allClients, draw, received } from "./picture.js";
-import { answers, bytes, clock, duration, millis, missing, NONE, number, percent, plural, shardState, stateOf } from "./words.js";
+import { combined, FIGURES, History, refused, titleOf } from "./history.js";
+import { allClients, draw } from "./picture.js";
+import {
+  answers, bytes, clientType, clock, duration, hasWarning, lag, millis, missing, missingStandbys, moment, needsStandbys, NONE,
+  number, percent, plural, shardState, stateOf,
+} from "./words.js";
 
 const EVERY = 5000;
 const ANSWER_WITHIN = 8000;
+const RECENT_EVENTS = 5;
 
 const at = (id) => document.getElementById(id);
 const history = new History();
@@ -30,7 +34,7 @@ async function update() {
     answer = await ask();
   } catch (failure) {
     const since = latest === null ? "" : ` These figures are ${duration(Date.now() - latest.time)} old.`;
-    state("✕", "bad", `This member doesn’t answer (${failure.message}).${since} Other members have the same page.`);
+    state("✕", "bad", `This member is not responding (${failure.message}).${since} Every other member serves the same page.`);
     return;
   }
   latest = answer;
@@ -51,10 +55,13 @@ function state(symbol, tone, text) {
 }
 
 function render(grid) {
-  at("grid").textContent = grid.name;
-  document.title = `${grid.name} – Throughline`;
+  // A grid that nobody has named is called like the product.
+  const name = grid.name.toLowerCase() === "throughline" ? "" : grid.name;
+  at("grid").textContent = name && `· ${name}`;
+  document.title = name ? `${name} – Throughline` : "Throughline";
   renderStatus(grid);
-  at("updated").textContent = `${clock(grid.time)}, told by ${nameOf(grid, grid.by)}`;
+  renderDurability(grid);
+  at("updated").textContent = `Updated ${clock(grid.time)} from ${nameOf(grid, grid.by)}`;
   renderNow(grid);
   draw(at("picture"), grid);
   charts.update(history);
@@ -74,23 +81,37 @@ function renderStatus(grid) {
   const members = grid.members.filter((member) => member.state !== "gone");
   const faults = [
     // Before the members that aren't ready for lack of it.
-    ...grid.shards.filter((shard) => shardState(shard).tone !== "good").map((shard) => `${shard.name}: ${shardState(shard).word}`),
-    ...grid.members.filter((member) => !["ready", "unknown"].includes(member.state)).map((member) => `${member.name || member.address} ${stateOf(member).word}`),
+    ...grid.shards.filter((shard) => shardState(grid, shard).tone !== "good").map((shard) => `${shard.name}: ${shardState(grid, shard).word}`),
+    ...grid.members.filter((member) => !["ready", "unknown"].includes(member.state)).map((member) => `${member.name || member.address}: ${stateOf(member).word}`),
   ];
   const down = grid.shards.some((shard) => !shard.writable);
   if (faults.length === 0) {
-    state("✓", "good", `All well: ${plural(members.length, "member", "members")}, ${plural(grid.shards.length, "shard", "shards")}`);
+    state("✓", "good", `Healthy: ${plural(members.length, "member", "members")}, ${plural(grid.shards.length, "shard", "shards")}`);
   } else {
     state(down ? "✕" : "▲", down ? "bad" : "warn", faults.join("; "));
   }
 }
 
+function renderDurability(grid) {
+  const warnings = grid.shards
+    .filter(hasWarning)
+    .map((shard) => element("span", { class: "notice" }, `Warning for ${shard.name}: ${shard.reason}`));
+  const unless = warnings.length > 0 ? " This may not hold for a shard that has a warning." : "";
+  show(
+    at("durability"),
+    element("b", {}, `Durability: ${grid.durability}.`),
+    ` When a write is acknowledged, ${grid.promise}.${unless}`,
+    ...warnings,
+  );
+}
+
 function renderNow(grid) {
   const samples = grid.members
     .filter(answers)
+    .sort((one, other) => other.uptimeMillis - one.uptimeMillis)
     .map((member) => member.samples.at(-1))
     .filter((sample) => sample !== undefined);
-  const tiles = FIGURES.map((figure) => [figure.title, read(figure, combined(samples.map(figure.of), figure.how))]);
+  const tiles = FIGURES.map((figure) => [titleOf(figure), read(figure, combined(samples.map(figure.of), figure.how))]);
   show(at("now"), ...tiles.map(([title, value]) => element("div", {}, element("dt", {}, title), element("dd", {}, value))));
 }
 
@@ -104,7 +125,7 @@ function renderMinutes() {
       if (samples.length > 0) {
         const value = (figure) => {
           const values = members.map((member) =>
-            combined(member.samples.slice(index, index + steps).map((sample) => (sample ? figure.of(sample) : null)), figure.counted ? "sum" : figure.how === "most" ? "most" : "mean"),
+            combined(member.samples.slice(index, index + steps).map((sample) => (sample ? figure.of(sample) : null)), figure.counted ? "sum" : figure.how === "most" || figure.heard ? "most" : "mean"),
           );
           return read(figure, combined(values, figure.how));
         };
@@ -115,21 +136,32 @@ function renderMinutes() {
   table(at("minutes").querySelector("table"), ["From", ...FIGURES.map((figure) => `#${figure.title}`)], rows.reverse(), "No samples yet.");
 }
 
+/** Members of earlier versions do not report their change feeds. */
+function feeds(member) {
+  return (answers(member) ? member.changeFeeds ?? [] : []).map((feed) =>
+    element(
+      "div",
+      { class: feed.problem === "" && feed.mismatches === 0 ? "quiet" : "warn" },
+      `Change feed of ${feed.shard}: lag ${number(feed.lagSeconds)} s, ${plural(feed.leasesEnded, "lease", "leases")} ended, ` +
+        `${plural(feed.mismatches, "mismatch", "mismatches")}${feed.problem === "" ? "" : `; ${feed.problem}`}`,
+    ));
+}
+
 function renderMembers(grid) {
   const rows = grid.members.map((member) => {
     const sample = member.samples.at(-1);
     const { symbol, word, tone } = stateOf(member);
-    const age = member.ageMillis > 2 * EVERY ? `, figures ${duration(member.ageMillis)} old` : "";
+    const age = member.ageMillis > 2 * EVERY ? `, last seen ${duration(member.ageMillis)} ago` : "";
     return [
       [page(grid, member), element("div", { class: "quiet" }, member.address)],
-      [element("span", { class: `whole ${tone}` }, `${symbol} ${word}`), age, element("div", { class: "quiet" }, member.reason)],
-      member.state === "gone" ? NONE : member.partitions.map((partitions) => element("div", { class: "whole" }, `${partitions.owned} of ${partitions.shard}`)),
+      [element("span", { class: `whole ${tone}` }, `${symbol} ${word}`), age, element("div", { class: "quiet" }, member.reason), ...feeds(member)],
+      member.state === "gone" ? NONE : member.partitions.map((partitions) => element("div", { class: "whole" }, `${partitions.shard}: ${partitions.owned}`)),
       number(sample?.puts),
       number(sample?.gets),
       percent(sample?.fromMemory),
       millis(sample?.commitP99Millis),
       number(sample?.rowsPerBatch),
-      sample ? `${sample.waitingWrites} / ${sample.waitingLoads} / ${sample.waitingLocked}` : NONE,
+      sample ? queued(sample) : NONE,
       sample ? `${bytes(sample.heapBytes)} of ${bytes(member.heapMaxBytes)}` : NONE,
       sample ? `${number(sample.processor)} of ${member.processors}` : NONE,
       refusals(member),
@@ -137,7 +169,7 @@ function renderMembers(grid) {
   });
   table(
     at("members"),
-    ["Member", "State", "Partitions", "#Puts/s", "#Gets/s", "#From memory", "#Commits: 99 %", "#Rows a batch", "#Wait: writes / loads / locked", "#Heap", "#Processors", "Refusals in 15 min"],
+    ["Member", "State", "Partitions", "#Puts/s", "#Gets/s", "#Hit rate", "#Commit p99", "#Rows per batch", "#Queued", "#Heap", "#CPU cores", "Refusals (15\u00a0min)"],
     rows,
     "No members.",
   );
@@ -153,6 +185,15 @@ function page(grid, member) {
   return reachable ? element("a", { href: url.href }, name) : name;
 }
 
+function queued(sample) {
+  const kinds = [
+    [sample.waitingWrites, "write", "writes"],
+    [sample.waitingLoads, "load", "loads"],
+    [sample.waitingLocked, "on a locked row", "on locked rows"],
+  ].filter(([count]) => count > 0);
+  return kinds.length === 0 ? "0" : kinds.map((kind) => element("div", {}, plural(...kind)));
+}
+
 function refusals(member) {
   const counts = new Map();
   const samples = history.members.find((one) => one.name === (member.name || member.address))?.samples ?? [];
@@ -160,32 +201,60 @@ function refusals(member) {
     .filter((sample) => sample !== undefined && refused(sample) > 0)
     .flatMap((sample) => sample.refusals)
     .forEach(({ code, count }) => counts.set(code, (counts.get(code) ?? 0) + count));
-  return [...counts].map(([code, count]) => `${number(count)} ${code}`).join(", ") || "none";
+  return counts.size === 0 ? "none" : [...counts].map(([code, count]) => element("div", {}, `${code}:\u00a0${number(count)}`));
 }
 
 function renderShards(grid) {
+  const others = grid.shards.some((shard) => shard.otherReceivers.length > 0);
   const rows = grid.shards.map((shard) => {
-    const { symbol, word, tone } = shardState(shard);
-    const standbys = shard.standbys.map((standby) =>
-      element("div", {}, `${standby.name}: ${received(standby)}`, element("span", { class: "quiet" }, ` (${standby.sync})`)),
-    );
-    const gone = missing(shard) > 0 ? [element("div", { class: "warn" }, `✕ ${missing(shard)} missing`)] : [];
+    const { symbol, word, tone } = shardState(grid, shard);
     return [
       element("span", { class: "whole" }, shard.name),
-      [element("span", { class: `whole ${tone}` }, `${symbol} ${word}`), element("div", { class: "quiet" }, shard.reason)],
+      [element("span", { class: tone }, `${symbol} ${word}`), element("div", { class: "quiet" }, shard.reason)],
       number(shard.partitions),
       shard.primary || NONE,
-      [...standbys, ...gone, ...(shard.ageMillis > 2 * EVERY ? [element("div", { class: "quiet" }, `as it was ${duration(shard.ageMillis)} ago`)] : [])],
+      standbys(grid, shard),
+      ...(others ? [shard.otherReceivers.length > 0 ? shard.otherReceivers.map(otherReceiver) : "none"] : []),
       shard.writers.map((writer) => nameOf(grid, writer)).join(", ") || NONE,
     ];
   });
-  table(at("shards"), ["Shard", "State", "#Partitions", "Primary", "Standbys: what each has received", "Members that may write"], rows, "No shards.");
+  const heads = ["Shard", "State", "#Partitions", "Primary", "Standbys", ...(others ? ["Other WAL receivers"] : []), "Members that may write"];
+  table(at("shards"), heads, rows, "No shards.");
 }
 
+function standbys(grid, shard) {
+  if (shard.ageMillis < 0) {
+    return NONE;
+  }
+  const line = (style, text) => element("div", { class: style }, text);
+  const lines = shard.standbys.map((standby) =>
+    element("div", {}, `${standby.address || standby.name}, ${lag(standby)} `, element("span", { class: "quiet" }, `(${standby.name}, ${standby.sync})`)),
+  );
+  if (missing(grid, shard) > 0) {
+    lines.push(line("warn", `✕ ${missingStandbys(grid, shard)}`));
+  }
+  if (lines.length === 0) {
+    lines.push(line("quiet", withoutStandbys(grid, shard)));
+  }
+  return shard.ageMillis > 2 * EVERY ? [...lines, line("quiet", `as of ${duration(shard.ageMillis)} ago`)] : lines;
+}
+
+function withoutStandbys(grid, shard) {
+  if (!needsStandbys(grid)) {
+    return grid.durability === "provider" ? "left to the provider" : "not required";
+  }
+  return shard.replicationVisible ? "none" : "unknown: the members’ role needs pg_read_all_stats to see them";
+}
+
+const RECEIVERS = { archiver: "WAL archiver", subscriber: "logical subscriber", "base-backup": "base backup" };
+
+const otherReceiver = (receiver) =>
+  element("div", {}, `${receiver.name}: ${RECEIVERS[receiver.kind] ?? receiver.kind} `, element("span", { class: "quiet" }, `(${[receiver.address, receiver.sync].filter(Boolean).join(", ")})`));
+
 function renderClients(grid) {
-  const rows = allClients(grid).map((client) => [client.name, client.type, client.address, client.members.join(", ")]);
+  const rows = allClients(grid).map((client) => [client.name, clientType(client), client.address, client.members.join(", ")]);
   const hidden = grid.members.some((member) => member.clientCount > member.clients.length);
-  table(at("clients"), ["Client", "Language", "Address", hidden ? "Connected to (50 clients of each member)" : "Connected to"], rows, "No client is connected.");
+  table(at("clients"), ["Client", "Type", "Address", hidden ? "Connected to (at most 50 clients per member are listed)" : "Connected to"], rows, "No client is connected.");
 }
 
 function renderMaps(grid) {
@@ -205,24 +274,30 @@ const KINDS = {
   failover: "▲",
   "shard-down": "✕",
   "shard-up": "✓",
+  "shard-warning": "▲",
+  "shard-warning-ended": "✓",
 };
 
 function renderEvents(grid) {
-  const items = [...grid.events].reverse().map((event) =>
+  const events = [...grid.events].reverse();
+  // Partitions move several times after a member is lost, which would push that loss out of the short list.
+  const recent = events.filter((event, index) => index === 0 || event.kind !== "moved").slice(0, RECENT_EVENTS);
+  const items = events.map((event) =>
     element(
       "li",
-      {},
-      element("time", { datetime: new Date(event.time).toISOString() }, clock(event.time)),
+      recent.includes(event) ? {} : { class: "more" },
+      element("time", { datetime: new Date(event.time).toISOString() }, moment(event.time, grid.time)),
       `${KINDS[event.kind] ?? "•"} ${event.kind === "moved" ? "" : `${nameOf(grid, event.subject)} `}${event.text}`,
     ),
   );
   show(at("events"), ...(items.length > 0 ? items : [element("li", {}, "Nothing has happened yet.")]));
+  at("all-events").hidden = events.length === recent.length;
 }
 
 async function look(event) {
   event.preventDefault();
   const query = new URLSearchParams(new FormData(at("where")));
-  show(at("place"), "Asking …");
+  show(at("place"), "Searching …");
   try {
     const answer = await fetch(`where.json?${query}`, { signal: AbortSignal.timeout(ANSWER_WITHIN) });
     if (!answer.ok) {
@@ -238,21 +313,27 @@ function place(found) {
   const facts = [
     ["Partition", number(found.partition)],
     ["Owner", nameOf(latest, found.owner) || NONE],
-    ["Copies", found.copies.map((copy) => nameOf(latest, copy)).join(", ") || NONE],
-    ["In memory", found.inMemory === null ? "its owner doesn’t answer" : found.inMemory ? "yes" : "no"],
+    ["Backups", found.copies.map((copy) => nameOf(latest, copy)).join(", ") || NONE],
+    ["In memory", found.inMemory === null ? "unknown: its owner is not responding" : found.inMemory ? "yes" : "no"],
     ["Shard", found.shard],
-    ["Row", found.bytes === null ? found.remark : `${bytes(found.bytes)}, written ${new Date(found.writtenAt).toLocaleString("en-GB")}`],
+    ["Row", found.bytes === null ? found.remark
+      : bytes(found.bytes) + (found.writtenAt === null ? "" : `, written ${new Date(found.writtenAt).toLocaleString("en-GB")}`)],
     ...(found.value === null ? [] : [["Value", found.value]]),
   ];
   return element("dl", {}, ...facts.flatMap(([name, value]) => [element("dt", { class: "quiet" }, name), element("dd", {}, value)]));
 }
 
 at("where").addEventListener("submit", look);
+at("all-events").addEventListener("click", () => {
+  const all = at("events").classList.toggle("all");
+  at("all-events").setAttribute("aria-expanded", all);
+  at("all-events").textContent = all ? "Show fewer events" : "Show all events";
+});
 at("minutes").addEventListener("toggle", renderMinutes);
 at("pause").addEventListener("click", () => {
   paused = !paused;
   at("pause").setAttribute("aria-pressed", paused);
-  at("pause").textContent = paused ? "Go on" : "Pause";
+  at("pause").textContent = paused ? "Resume" : "Pause";
 });
 new ResizeObserver(() => requestAnimationFrame(() => latest && draw(at("picture"), latest))).observe(at("picture"));
 run();

@@ -1,13 +1,13 @@
 // The grid as a picture: clients, the members that they talk to, and the shards that those write to.
 
 import { show, svg } from "./dom.js";
-import { answers, bytes, missing, number, plural, shardState, stateOf } from "./words.js";
+import { answers, bytes, lag, missing, missingStandbys, number, plural, shardState, stateOf } from "./words.js";
 
 const LINE = 19;
 const PAD = 10;
 const GAP = 14;
 const BETWEEN = 44;
-const NARROWEST = { member: 150, shard: 230 };
+const NARROWEST = { member: 150, shard: 300 };
 
 /** Letters of 13 px are about so wide, those of names bold; what doesn't fit is cut, and whole in the tables below. */
 const LETTER = 7.2;
@@ -17,7 +17,7 @@ export function draw(place, grid) {
   const width = Math.max(280, place.clientWidth);
   const clients = box(clientLines(grid), "", 0, 0, width, []);
   const members = rows(grid.members, width, NARROWEST.member, clients.bottom + BETWEEN, memberBox(grid));
-  const shards = rows(grid.shards, width, NARROWEST.shard, bottom(members) + BETWEEN, shardBox);
+  const shards = rows(grid.shards, width, NARROWEST.shard, bottom(members) + BETWEEN, shardBox(grid));
   const height = bottom(shards) + 2;
   const links = [
     ...members.filter((member) => member.row === 0).map((member) => link(middle(member, clients), clients.bottom, member)),
@@ -86,9 +86,7 @@ function box(lines, tone, x, y, width, extra) {
 }
 
 function clientLines(grid) {
-  const names = new Map();
-  allClients(grid).forEach((client) => names.set(client.name, client));
-  const list = [...names.keys()];
+  const list = allClients(grid).map((client) => client.name);
   const more = list.length > 6 ? `, and ${list.length - 6} more` : "";
   return [
     [list.length === 0 ? "No client is connected" : plural(list.length, "client", "clients"), "name"],
@@ -134,24 +132,21 @@ const memberBox = (grid) => {
   };
 };
 
-export const received = (standby) =>
-  !standby.streaming ? "catches up" : standby.missingBytes === 0 ? "has everything" : `${bytes(standby.missingBytes)} behind`;
-
-function shardBox(shard, x, y, width) {
-  const state = shardState(shard);
+const shardBox = (grid) => (shard, x, y, width) => {
+  const state = shardState(grid, shard);
   const lines = [
     [shard.name, "name"],
     [`${state.symbol} ${state.word}`, state.tone],
     [plural(shard.partitions, "partition", "partitions")],
     shard.primary ? [`● primary ${shard.primary}`] : ["✕ no primary", "bad"],
-    ...(shard.primary ? shard.standbys : []).map((standby) => [`○ ${standby.name}: ${received(standby)}`]),
-    ...(shard.primary && missing(shard) > 0 ? [[`✕ ${missing(shard)} missing`, "warn"]] : []),
+    ...(shard.primary ? shard.standbys : []).map((standby) => [`○ standby ${standby.address || standby.name}, ${lag(standby)}`]),
+    ...(shard.primary && missing(grid, shard) > 0 ? [[`✕ ${missingStandbys(grid, shard)}`, "warn"]] : []),
   ];
   return box(lines, state.tone, x, y, width, []);
-}
+};
 
 export function summary(grid) {
   const members = grid.members.map((member) => `${member.name || member.address} ${stateOf(member).word}`);
-  const shards = grid.shards.map((shard) => `${shard.name} ${shardState(shard).word}`);
-  return `${members.join(", ")}; ${shards.join(", ")}. The tables below tell the same.`;
+  const shards = grid.shards.map((shard) => `${shard.name} ${shardState(grid, shard).word}`);
+  return `${members.join(", ")}; ${shards.join(", ")}. The tables below have the details.`;
 }

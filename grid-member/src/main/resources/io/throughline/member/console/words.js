@@ -3,9 +3,9 @@
 export const STATES = {
   ready: { symbol: "✓", word: "ready", tone: "good" },
   "not-ready": { symbol: "▲", word: "not ready", tone: "warn" },
-  silent: { symbol: "◌", word: "doesn’t answer", tone: "bad" },
+  silent: { symbol: "◌", word: "not responding", tone: "bad" },
   gone: { symbol: "✕", word: "gone", tone: "bad" },
-  unknown: { symbol: "?", word: "tells no figures", tone: "quiet" },
+  unknown: { symbol: "?", word: "reports no figures", tone: "quiet" },
 };
 
 export const stateOf = (member) => STATES[member.state] ?? STATES.unknown;
@@ -13,18 +13,60 @@ export const stateOf = (member) => STATES[member.state] ?? STATES.unknown;
 /** Whether its figures are of now. */
 export const answers = (member) => member.state === "ready" || member.state === "not-ready";
 
-export function shardState(shard) {
+/** A shard that is writable and has a reason takes writes, and the reason is a warning. */
+export const hasWarning = (shard) => shard.writable && shard.reason !== "";
+
+export function shardState(grid, shard) {
   if (!shard.writable) {
     return { symbol: "✕", word: "takes no writes", tone: "bad" };
   }
-  return missing(shard) > 0
-    ? { symbol: "▲", word: `${plural(missing(shard), "standby", "standbys")} missing`, tone: "warn" }
+  const warning = (word) => ({ symbol: "▲", word, tone: "warn" });
+  if (hasWarning(shard)) {
+    return warning("takes writes, with a warning");
+  }
+  if (missing(grid, shard) > 0) {
+    return warning(missingStandbys(grid, shard));
+  }
+  const behind = needsStandbys(grid) ? shard.standbys.filter((standby) => !standby.streaming).length : 0;
+  return behind > 0
+    ? warning(`${plural(behind, "standby", "standbys")} catching up`)
     : { symbol: "✓", word: "takes writes", tone: "good" };
 }
 
-/** Of the hosts that throughline.yaml names, those that are neither primary nor a standby that is connected. */
-export const missing = (shard) =>
-  shard.ageMillis < 0 ? 0 : Math.max(0, shard.nodes - 1 - shard.standbys.filter((standby) => standby.streaming).length);
+export const needsStandbys = (grid) => grid.durability === "standbys";
+
+/** How many of the hosts in throughline.yaml are neither the primary nor a connected standby, where the grid relies on standbys. */
+export const missing = (grid, shard) =>
+  needsStandbys(grid) && shard.replicationVisible ? Math.max(0, shard.nodes - 1 - shard.standbys.length) : 0;
+
+export const missingStandbys = (grid, shard) => `${plural(missing(grid, shard), "standby", "standbys")} missing`;
+
+export function lag(standby) {
+  if (!standby.streaming) {
+    return "catching up";
+  }
+  if (standby.missingBytes < 0) {
+    return "streaming";
+  }
+  return standby.missingBytes === 0 ? "up to date" : `${bytes(standby.missingBytes)} behind`;
+}
+
+/** The constants of com.hazelcast.internal.nio.ConnectionType in Hazelcast 5.7. */
+const CLIENT_TYPES = new Map([
+  ["JVM", "Java"],
+  ["PYH", "Python"],
+  ["NJS", "Node.js"],
+  ["GOO", "Go"],
+  ["CSP", ".NET"],
+  ["CPP", "C++"],
+  ["CLC", "Hazelcast CLC"],
+  ["MCJVM", "Management Center"],
+  ["MCCLC", "Management Center CLC"],
+  ["MEMCACHE", "Memcache"],
+  ["REST", "REST"],
+]);
+
+export const clientType = (client) => CLIENT_TYPES.get(client.type) ?? client.type;
 
 const whole = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const precise = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
@@ -38,7 +80,7 @@ export function number(value) {
   return (Math.abs(value) >= 100 ? whole : precise).format(value);
 }
 
-export const percent = (share) => (share === null || share === undefined ? NONE : `${number(share * 100)} %`);
+export const percent = (share) => (share === null || share === undefined ? NONE : `${number(share * 100)}%`);
 
 export const millis = (value) => (value === null || value === undefined ? NONE : `${number(value)} ms`);
 
@@ -64,3 +106,9 @@ export function duration(time) {
 }
 
 export const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
+
+/** The time of day, with the date if that is not today's. */
+export function moment(time, now) {
+  const day = (at) => new Date(at).toLocaleDateString("en-GB", { day: "numeric", month: "short" });
+  return day(time) === day(now) ? clock(time) : `${day(time)} ${clock(time)}`;
+}

@@ -2,7 +2,7 @@ package io.throughline.member.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
 import java.nio.file.Files;

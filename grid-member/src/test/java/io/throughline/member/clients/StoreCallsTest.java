@@ -29,10 +29,10 @@ class StoreCallsTest {
         Object on(IMap<String, String> kv, String key);
     }
 
-    private record Outcome(@Nullable Object answer, long stores, long loads) {}
+    private record Observed(@Nullable Object answer, long stores, long loads) {}
 
     /** What a call does to a key that has no row, one that is only on the shard, and one that is in memory. */
-    private record Documented(String name, Call call, Outcome absent, Outcome cold, Outcome warm) {
+    private record Documented(String name, Call call, Observed absent, Observed cold, Observed warm) {
 
         @Override
         public String toString() {
@@ -50,8 +50,8 @@ class StoreCallsTest {
         this.rows = new Rows(grid);
     }
 
-    private static Outcome answers(@Nullable Object answer, long stores, long loads) {
-        return new Outcome(answer, stores, loads);
+    private static Observed answers(@Nullable Object answer, long stores, long loads) {
+        return new Observed(answer, stores, loads);
     }
 
     private static Call silent(BiConsumer<IMap<String, String>, String> call) {
@@ -184,10 +184,10 @@ class StoreCallsTest {
         assertThat(outcome(documented.call(), warm)).isEqualTo(documented.warm());
     }
 
-    private Outcome outcome(Call call, String key) {
+    private Observed outcome(Call call, String key) {
         AtomicReference<@Nullable Object> answer = new AtomicReference<>();
         Traffic traffic = Traffic.during(grid, () -> answer.set(call.on(kv, key)));
-        return new Outcome(answer.get(), traffic.stores(), traffic.loads());
+        return new Observed(answer.get(), traffic.stores(), traffic.loads());
     }
 
     @Test

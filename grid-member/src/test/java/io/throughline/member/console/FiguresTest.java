@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.throughline.mapstore.ShardHealth;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FiguresTest {
@@ -29,6 +32,16 @@ class FiguresTest {
         assertThat(since.percentile(0.5)).isBetween(40.0, 60.0);
         assertThat(since.percentile(0.99)).isBetween(90.0, 120.0);
         assertThat(before.since(before).percentile(0.5)).isNull();
+    }
+
+    @Test
+    void answers_that_a_resilient_client_keeps_from_its_caller_are_no_refusals() {
+        PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Stream.of("ATTEMPT_OVERTAKEN", "ATTEMPT_REPEATED", "KEY_INVALID")
+                .forEach(code ->
+                        meters.counter("throughline.refusals", "code", code).increment());
+
+        assertThat(Readings.of(meters, new Fallbacks(() -> 0), 0).refusals()).containsOnlyKeys("KEY_INVALID");
     }
 
     @Test
@@ -60,6 +73,26 @@ class FiguresTest {
         assertThat(fallbacks.breakersOpen()).isEqualTo(1);
         now.addAndGet(Duration.ofMinutes(1).toNanos());
         assertThat(fallbacks.breakersOpen()).isZero();
+    }
+
+    @Test
+    void a_warning_is_an_event_of_its_own_when_it_begins_and_when_it_ends() {
+        Events events = new Events(Clock.systemUTC());
+        ShardHealth well = new ShardHealth("s", true, "db:5432", 1, 1, "");
+        ShardHealth warned = new ShardHealth("s", true, "db:5432", 0, 0, "it has no copy");
+        ShardHealth down = new ShardHealth("s", false, "", 0, 0, "no primary answers");
+
+        Stream.of(warned, warned, well, well, warned, down, warned).forEach(shard -> events.shards(List.of(shard)));
+
+        assertThat(events.latest())
+                .extracting(Event::kind)
+                .containsExactly(
+                        "shard-warning",
+                        "shard-warning-ended",
+                        "shard-warning",
+                        "shard-down",
+                        "shard-up",
+                        "shard-warning");
     }
 
     @Test

@@ -7,7 +7,7 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.HeldKey;
-import io.throughline.member.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.time.Duration;
 import java.util.HashSet;
@@ -55,7 +55,9 @@ class KilledMembersTest {
             await().atMost(Duration.ofMinutes(1)).until(() -> backendsThatWait() == 1);
             kv.setAsync(held, "of the dead");
             kv.setAsync(key, "of the dead");
-            await().atMost(Duration.ofMinutes(1)).until(() -> storesThatWait() == 2);
+            // After 100 ms, the hanging lane passes both to other threads. One that is on its way there would miss the
+            // next batch.
+            await().atMost(Duration.ofMinutes(1)).during(Duration.ofMillis(500)).until(() -> storesThatWait() == 2);
             first.letGo();
             await().atMost(Duration.ofMinutes(1)).until(() -> row(gathering).equals("of the dead"));
             await().atMost(Duration.ofMinutes(1)).until(() -> storesThatWait() == 0 && backendsThatWait() == 1);

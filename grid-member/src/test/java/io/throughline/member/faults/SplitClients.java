@@ -3,7 +3,7 @@ package io.throughline.member.faults;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SplittableGrid;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
-import io.throughline.member.ExitCode;
 import io.throughline.member.SharedGrid;
 import io.throughline.member.SplittableGrid;
+import io.throughline.member.process.ExitCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import io.throughline.member.ExitCode;
-import io.throughline.member.JavaCommand;
-import io.throughline.member.JvmFlags;
-import io.throughline.member.ProcessIdentity;
+import io.throughline.localmembers.JavaCommand;
+import io.throughline.localmembers.ProcessIdentity;
+import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.member.SharedGrid;
+import io.throughline.member.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

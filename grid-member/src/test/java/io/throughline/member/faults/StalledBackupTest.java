@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,10 +3,10 @@ package io.throughline.member.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
-import io.throughline.member.ExitCode;
-import io.throughline.member.FreePorts;
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.member.SharedGrid;
+import io.throughline.member.process.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +30,7 @@ class TwoGridsTest {
     @Test
     void a_member_that_does_not_find_its_cluster_gives_way_to_the_grid_that_lives_on_its_shards(@TempDir Path home)
             throws Exception {
-        int port = FreePorts.take(1).get(0);
+        int port = PortClaims.untilExit(1).get(0);
         try (MemberProcess stranger = MemberProcess.builder(grid.configDirectory())
                 .name("stranger")
                 .home(home)

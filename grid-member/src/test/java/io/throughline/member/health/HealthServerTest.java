@@ -72,7 +72,7 @@ class HealthServerTest {
     void an_unknown_path_lists_the_known_ones() throws Exception {
         assertThat(send("GET", "/wel"))
                 .returns(404, HttpResponse::statusCode)
-                .returns("there is /broken, /unwell, /well\n", HttpResponse::body);
+                .returns("This page does not exist. Try one of /broken, /unwell, /well\n", HttpResponse::body);
     }
 
     @Test

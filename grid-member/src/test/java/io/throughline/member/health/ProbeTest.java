@@ -76,7 +76,7 @@ class ProbeTest {
     void a_question_whose_answer_is_lost_is_asked_anew() {
         CompletableFuture<String> lost = new CompletableFuture<>();
         AtomicInteger asked = new AtomicInteger();
-        question = new Impatient<>(() -> asked.getAndIncrement() == 0 ? lost.join() : "", Duration.ofSeconds(2));
+        question = new TimeLimited<>(() -> asked.getAndIncrement() == 0 ? lost.join() : "", Duration.ofSeconds(2));
 
         assertThat(probe.ask()).isFalse();
         assertThat(only(probe)).returns("the probe failed: no answer in 2 s", Check::reason);

@@ -6,7 +6,6 @@ import io.throughline.localpostgres.Progress;
 import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.folder.FolderFailure;
 import io.throughline.localpostgres.folder.Tree;
-import io.throughline.localpostgres.postmaster.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -110,7 +109,7 @@ public final class BinaryCache {
     /** Asks the server itself, which also shows whether its libraries are here. */
     private String version(Path home) {
         Path postgres = home.resolve("bin").resolve("postgres");
-        Outcome outcome = Outcome.of(account.command(List.of(postgres.toString(), "--version")), folder);
+        ProgramResult outcome = ProgramResult.of(account.command(List.of(postgres.toString(), "--version")), folder);
         Matcher version = VERSION.matcher(outcome.output());
         if (outcome.exitCode() == 0 && version.find()) {
             return version.group(1);

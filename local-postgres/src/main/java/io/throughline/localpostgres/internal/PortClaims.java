@@ -24,7 +24,19 @@ public final class PortClaims implements AutoCloseable {
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
     private static final int HIGHEST = 65_535;
 
+    private static final PortClaims UNTIL_EXIT = new PortClaims();
+
     private final Map<Integer, DatagramSocket> claims = new HashMap<>();
+
+    /**
+     * Claims free ports until this JVM ends, for members that start later. The ports lie below the range that the system gives to
+     * outgoing connections, so no connection takes one of them in the meantime.
+     */
+    public static List<Integer> untilExit(int count) {
+        // JVMs that run side by side begin their search at different ports.
+        int first = 10_000 + (int) (ProcessHandle.current().pid() % 50) * 100;
+        return UNTIL_EXIT.take(count, List.of(), first);
+    }
 
     /**
      * Free ports.

@@ -4,6 +4,7 @@ import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.binaries.Binaries;
+import io.throughline.localpostgres.binaries.Environment;
 import io.throughline.localpostgres.binaries.Platform;
 import io.throughline.localpostgres.folder.FolderFailure;
 import io.throughline.localpostgres.folder.NodeFolder;

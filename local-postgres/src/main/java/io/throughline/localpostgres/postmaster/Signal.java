@@ -1,5 +1,6 @@
 package io.throughline.localpostgres.postmaster;
 
+import io.throughline.localpostgres.binaries.ProgramResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,6 @@ enum Signal {
         }
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$0\" \"$@\"", name()));
         pids.forEach(pid -> command.add(Long.toString(pid)));
-        Outcome.of(command, Path.of("/"));
+        ProgramResult.of(command, Path.of("/"));
     }
 }

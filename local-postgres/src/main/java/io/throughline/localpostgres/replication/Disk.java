@@ -1,6 +1,6 @@
 package io.throughline.localpostgres.replication;
 
-import io.throughline.localpostgres.postmaster.Outcome;
+import io.throughline.localpostgres.binaries.ProgramResult;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -10,6 +10,6 @@ final class Disk {
     private Disk() {}
 
     static void force(Path folder) {
-        Outcome.of(List.of("/bin/sh", "-c", "sync -f \"$0\" || sync", folder.toString()), Path.of("/"));
+        ProgramResult.of(List.of("/bin/sh", "-c", "sync -f \"$0\" || sync", folder.toString()), Path.of("/"));
     }
 }

@@ -15,7 +15,7 @@ final class Election {
     private Election() {}
 
     /** @param refusal why no one may be promoted, empty where someone may */
-    record Outcome(String node, WalPosition position, String refusal) {
+    record Decision(String node, WalPosition position, String refusal) {
 
         boolean refused() {
             return !refusal.isEmpty();
@@ -23,7 +23,7 @@ final class Election {
     }
 
     /** @param positions of all standbys; empty where one could not be asked */
-    static Outcome hold(Map<String, Optional<WalPosition>> positions, WalPosition floor) {
+    static Decision hold(Map<String, Optional<WalPosition>> positions, WalPosition floor) {
         String best = "";
         WalPosition furthest = WalPosition.START;
         for (Map.Entry<String, Optional<WalPosition>> standby : new TreeMap<>(positions).entrySet()) {
@@ -44,10 +44,10 @@ final class Election {
             return refusal(best + " has received up to " + furthest + ", but writes up to " + floor
                     + " may have been acknowledged");
         }
-        return new Outcome(best, furthest, "");
+        return new Decision(best, furthest, "");
     }
 
-    private static Outcome refusal(String why) {
-        return new Outcome("", WalPosition.START, why);
+    private static Decision refusal(String why) {
+        return new Decision("", WalPosition.START, why);
     }
 }

@@ -49,7 +49,7 @@ final class Failover {
         site.tell(old.id(), "is dead for certain; its standbys are compared");
         Map<String, Optional<WalPosition>> positions = new ConcurrentHashMap<>();
         Together.each(shard.withRole(Role.STANDBY), standby -> positions.put(standby.name(), position(standby)));
-        Election.Outcome elected =
+        Election.Decision elected =
                 Election.hold(positions, site.state().shard(shard.name()).floor());
         if (elected.refused()) {
             restore(old, elected.refusal());

@@ -201,6 +201,15 @@ public final class LiveShard {
         }
     }
 
+    /** The watch neither replaces nor repairs this node until {@link #watchAgain}. */
+    public void leaveAlone(LiveNode node) {
+        resting.add(node.name());
+    }
+
+    public void watchAgain(LiveNode node) {
+        resting.remove(node.name());
+    }
+
     public boolean rests(LiveNode node) {
         return resting.contains(node.name());
     }

@@ -3,9 +3,9 @@ package io.throughline.localpostgres.replication;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;
 import io.throughline.localpostgres.Secrets;
+import io.throughline.localpostgres.binaries.ProgramResult;
 import io.throughline.localpostgres.folder.TextFile;
 import io.throughline.localpostgres.folder.Tree;
-import io.throughline.localpostgres.postmaster.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +40,7 @@ final class NewShard {
         Path password = node.folder().root().resolve("initial.password");
         TextFile.replaceFor(
                 site.account(), password, Secrets.read(site.secrets().postgres()) + "\n");
-        Outcome outcome = Outcome.of(
+        ProgramResult outcome = ProgramResult.of(
                 site.account()
                         .command(List.of(
                                 site.binaries().initdb().toString(),
@@ -64,7 +64,7 @@ final class NewShard {
         }
     }
 
-    private static LocalPostgresException failure(LiveNode node, Outcome outcome) {
+    private static LocalPostgresException failure(LiveNode node, ProgramResult outcome) {
         boolean full = outcome.output().toLowerCase(Locale.ROOT).contains("no space left");
         return new LocalPostgresException(
                 full ? Code.DISK_FULL : Code.START_FAILED,

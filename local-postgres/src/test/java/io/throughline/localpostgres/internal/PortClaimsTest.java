@@ -56,4 +56,16 @@ class PortClaimsTest {
                     .hasSize(3);
         }
     }
+
+    @Test
+    void a_port_that_is_claimed_until_exit_is_given_once_and_never_to_a_connection() {
+        int first = PortClaims.untilExit(1).get(0);
+        try (PortClaims neighbour = new PortClaims()) {
+            assertThat(neighbour.claim(first)).isFalse();
+        }
+        assertThat(PortClaims.untilExit(3))
+                .doesNotContain(first)
+                .doesNotHaveDuplicates()
+                .allMatch(port -> port < 32_768, "below the range of Linux, which begins lowest");
+    }
 }

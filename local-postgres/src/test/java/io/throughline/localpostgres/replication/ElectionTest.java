@@ -13,7 +13,7 @@ class ElectionTest {
 
     @Test
     void the_standby_that_received_most_is_taken() {
-        Election.Outcome outcome = Election.hold(Map.of("node-2", at("0/2000"), "node-3", at("1/0")), FLOOR);
+        Election.Decision outcome = Election.hold(Map.of("node-2", at("0/2000"), "node-3", at("1/0")), FLOOR);
         assertThat(outcome.refused()).isFalse();
         assertThat(outcome.node()).isEqualTo("node-3");
         assertThat(outcome.position()).isEqualTo(WalPosition.parse("1/0"));
@@ -28,14 +28,14 @@ class ElectionTest {
 
     @Test
     void no_one_is_taken_while_one_cannot_be_asked() {
-        Election.Outcome outcome = Election.hold(Map.of("node-2", at("0/2000"), "node-3", Optional.empty()), FLOOR);
+        Election.Decision outcome = Election.hold(Map.of("node-2", at("0/2000"), "node-3", Optional.empty()), FLOOR);
         assertThat(outcome.refused()).isTrue();
         assertThat(outcome.refusal()).contains("node-3");
     }
 
     @Test
     void a_standby_below_the_floor_is_not_taken() {
-        Election.Outcome outcome = Election.hold(Map.of("node-2", at("0/FFF")), FLOOR);
+        Election.Decision outcome = Election.hold(Map.of("node-2", at("0/FFF")), FLOOR);
         assertThat(outcome.refused()).isTrue();
         assertThat(outcome.refusal()).contains("0/FFF", "0/1000");
     }

@@ -5,6 +5,7 @@ import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.nio.serialization.StreamSerializer;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.internal.Serialized;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +32,25 @@ final class AttemptSerializer implements StreamSerializer<Object> {
     @Override
     public void write(ObjectDataOutput out, Object envelope) throws IOException {
         AttemptEnvelope sealed = (AttemptEnvelope) envelope;
-        out.writeByte(VERSION);
+        out.writeByte(sealed.value() instanceof Serialized ? AttemptEnvelope.SERIALIZED_VERSION : VERSION);
         out.writeLong(sealed.attempt().deadline());
         out.writeLong(sealed.attempt().id());
-        out.writeObject(sealed.value());
+        if (sealed.value() instanceof Serialized serialized) {
+            out.writeByteArray(serialized.bytes());
+        } else {
+            out.writeObject(sealed.value());
+        }
     }
 
     /** @throws HazelcastSerializationException if this isn't an envelope of this version with a value inside */
     @Override
     public Object read(ObjectDataInput in) throws IOException {
         byte version = in.readByte();
+        if (version == AttemptEnvelope.SERIALIZED_VERSION) {
+            // Deserialized, the value could be a shared object such as a small Integer, which can't carry a note.
+            throw invalid(
+                    "it holds a serialized value, which only a map with value-format any and without interceptors takes");
+        }
         if (version != VERSION) {
             throw invalid("its version is " + version + ", and this member reads version " + VERSION
                     + ". Use the client library and the members of one release");
@@ -71,7 +81,7 @@ final class AttemptSerializer implements StreamSerializer<Object> {
         return value instanceof byte[] bytes && bytes.length == 0 ? new byte[0] : value;
     }
 
-    private static HazelcastSerializationException invalid(String what) {
+    static HazelcastSerializationException invalid(String what) {
         return new HazelcastSerializationException("[REFUSED " + ErrorCode.ENVELOPE_INVALID
                 + "] the envelope of an attempt can't be opened: " + what + ". Nothing was stored.");
     }

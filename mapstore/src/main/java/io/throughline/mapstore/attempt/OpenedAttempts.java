@@ -3,6 +3,7 @@ package io.throughline.mapstore.attempt;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.mapstore.internal.Serialized;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,5 +36,15 @@ public final class OpenedAttempts {
     /** For a store that begins again, which may be given the same object. */
     public void giveBack(Object value, Attempt attempt) {
         byValue.put(value, attempt);
+    }
+
+    /** Returns the value inside an envelope, and notes its attempt. Any other value is returned as it is. */
+    public Serialized open(Serialized value) {
+        if (value.type() != AttemptEnvelope.TYPE_ID) {
+            return value;
+        }
+        AttemptEnvelope envelope = AttemptEnvelope.open(value);
+        byValue.put(envelope.value(), envelope.attempt());
+        return (Serialized) envelope.value();
     }
 }

@@ -3,6 +3,8 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.statement.InterceptedRows;
+import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.mapstore.writer.NotAllowedException;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -12,6 +14,8 @@ import org.slf4j.LoggerFactory;
 final class BatchFailures {
 
     private static final Logger log = LoggerFactory.getLogger(BatchFailures.class);
+
+    private static final String UNDEFINED_COLUMN = "42703";
 
     private BatchFailures() {}
 
@@ -35,7 +39,10 @@ final class BatchFailures {
                 : pending.failure(
                         ErrorCode.DATABASE_REFUSED,
                         "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage(),
-                        "Correct the row, the table or the role's rights.",
+                        UNDEFINED_COLUMN.equals(failure.getSQLState())
+                                        && pending.address().table().config().hasUserTable()
+                                ? "If a column was dropped or renamed, restart the members, which read the table's columns when they start."
+                                : "Correct the row, the table or the role's rights.",
                         failure);
     }
 
@@ -69,12 +76,13 @@ final class BatchFailures {
         return pending.failure(ErrorCode.FENCED, message, "Try again: another member has its place.", notAllowed);
     }
 
-    static ThroughlineException notReplicated(Pending pending) {
-        return pending.failure(
-                ErrorCode.NOT_REPLICATED,
-                "the shard's synchronous replication is off, so an acknowledged write would be on one machine only",
-                "Set synchronous_standby_names again, and synchronous_commit to on, or choose write.on-degraded: warn.",
-                null);
+    static ThroughlineException notReplicated(Pending pending, Obstacle obstacle) {
+        return pending.failure(ErrorCode.NOT_REPLICATED, obstacle.what(), obstacle.wayOut(), null);
+    }
+
+    static ThroughlineException altered(Pending pending) {
+        return pending.operation()
+                .unknown(ErrorCode.WRITE_ALTERED, InterceptedRows.WHAT, InterceptedRows.WAY_OUT, null);
     }
 
     static ThroughlineException onOneMachine(Pending pending) {

@@ -2,13 +2,14 @@ package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.heap.Allowance.Decision;
 import io.throughline.mapstore.heap.LoadBudget;
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.LoadStatement;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.NotAllowedException;
 import io.throughline.mapstore.writer.ShardWriter;
 import io.throughline.mapstore.writer.WriterStamp;
@@ -16,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -94,7 +96,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         return later;
     }
 
-    private List<PendingLoad> load(MapTable table, List<PendingLoad> batch) {
+    private List<PendingLoad> load(Table table, List<PendingLoad> batch) {
         Backoff backoff = new Backoff();
         for (List<PendingLoad> loads = stillWanted(batch); !loads.isEmpty(); loads = stillWanted(loads)) {
             SendResult result = send(table, loads);
@@ -113,7 +115,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         return batch.stream().filter(PendingLoad::beginSend).toList();
     }
 
-    private SendResult send(MapTable table, List<PendingLoad> loads) {
+    private SendResult send(Table table, List<PendingLoad> loads) {
         try (ShardConnection connection = pool.connect()) {
             return query(connection, table, loads);
         } catch (SQLException notConnected) {
@@ -123,7 +125,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
     }
 
     /** What has to wait counts as ended. */
-    private SendResult query(ShardConnection connection, MapTable table, List<PendingLoad> gathered) {
+    private SendResult query(ShardConnection connection, Table table, List<PendingLoad> gathered) {
         List<PendingLoad> loads = gathered;
         try {
             WriterStamp stamp = writer.authorize(connection.jdbc());
@@ -131,14 +133,15 @@ final class BatchLoader implements LaneWork<PendingLoad> {
             if (loads.isEmpty()) {
                 return SendResult.ENDED;
             }
-            List<String> keys = loads.stream().map(PendingLoad::key).toList();
+            List<Key> keys = loads.stream().map(PendingLoad::key).toList();
+            long asked = System.nanoTime();
             LoadStatement.Reply reply = refills.read(connection.jdbc(), table, stamp, keys, largestOf(loads));
             if (!reply.valid(stamp)) {
                 writer.found(reply.writer());
                 loads.forEach(load -> load.notStored(BatchFailures.epochRaised()));
                 return SendResult.EPOCH_RAISED;
             }
-            answer(loads, reply);
+            answer(loads, reply, asked);
             return SendResult.ENDED;
         } catch (NotAllowedException notAllowed) {
             loads.forEach(load -> load.notStored(notAllowed));
@@ -159,7 +162,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         return Math.max(known, budget.largestOfEach(loads.size()));
     }
 
-    private void answer(List<PendingLoad> loads, LoadStatement.Reply reply) {
+    private void answer(List<PendingLoad> loads, LoadStatement.Reply reply, long asked) {
         List<PendingLoad> read = new ArrayList<>(loads.size());
         for (PendingLoad load : loads) {
             int size = reply.sizes().getOrDefault(load.key(), 0);
@@ -171,7 +174,14 @@ final class BatchLoader implements LaneWork<PendingLoad> {
             }
         }
         count(read);
-        read.forEach(load -> load.found(reply.columns().get(load.key())));
+        for (PendingLoad load : read) {
+            Long ttl = reply.ttls().get(load.key());
+            if (ttl != null) {
+                // Counted from before the query, so that the copy in memory ends no later than its row.
+                load.endsAt(asked + TimeUnit.MILLISECONDS.toNanos(ttl));
+            }
+            load.found(reply.columns().get(load.key()));
+        }
     }
 
     private void count(List<PendingLoad> loads) {
@@ -191,7 +201,10 @@ final class BatchLoader implements LaneWork<PendingLoad> {
     }
 
     private static SendResult failed(ShardConnection connection, List<PendingLoad> loads, SQLException failure) {
-        if (connection.endFailedRead(failure) == FailureKind.ROW) {
+        FailureKind kind = connection.endFailedRead(failure);
+        if (loads.get(0).table().config().hasUserTable()
+                ? FailureKind.isOfUserTable(failure, kind)
+                : kind == FailureKind.ROW) {
             loads.forEach(load -> load.fail(BatchFailures.refusedByDatabase(load, failure)));
             return SendResult.ENDED;
         }

@@ -1,22 +1,33 @@
 package io.throughline.mapstore.batch;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.throughline.mapstore.attempt.AttemptOutcome;
-import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.BatchReply;
+import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.statement.Guard;
+import io.throughline.mapstore.statement.Obstacle;
+import io.throughline.mapstore.statement.QuickGuard;
 import io.throughline.mapstore.statement.TableLocks;
 import io.throughline.mapstore.statement.WriteStatement;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.NotAllowedException;
 import io.throughline.mapstore.writer.ShardWriter;
 import io.throughline.mapstore.writer.WriterStamp;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,27 +47,29 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     private final ShardWriter writer;
     private final MigrationRetries migrationRetries;
     private final ShardMetrics metrics;
-    private final OnDegraded onDegraded;
+    private final CommitGuard guard;
+    private final QuickGuard quickGuard;
     private final Duration maxClockSkew;
     private final LockedWrites locked;
     private final BatchSpans spans;
     private final ActiveConnection active = new ActiveConnection();
     private int locksElsewhere;
-    private boolean looksForNeedy;
+    private boolean isolatingBlockedRow;
 
     BatchWriter(
             ShardPool pool,
             ShardWriter writer,
             MigrationRetries migrationRetries,
             ShardMetrics metrics,
-            OnDegraded onDegraded,
+            CommitGuard guard,
             Duration maxClockSkew,
             LockedWrites locked) {
         this.pool = pool;
         this.writer = writer;
         this.migrationRetries = migrationRetries;
         this.metrics = metrics;
-        this.onDegraded = onDegraded;
+        this.guard = guard;
+        this.quickGuard = new QuickGuard(guard);
         this.maxClockSkew = maxClockSkew;
         this.locked = locked;
         this.spans = new BatchSpans(pool.shard());
@@ -99,7 +112,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     /** What may be sent now. What is not this member's any more fails; what is being handed over has to wait. */
     private List<PendingWrite> mine(List<PendingWrite> rows) {
         return rows.stream()
-                .filter(row -> switch (writer.ownershipOf(row.operation().partition())) {
+                .filter(row -> switch (writer.ownershipOf(row.partition())) {
                     case MINE -> true;
                     case MIGRATING -> false;
                     case NOT_MINE -> {
@@ -138,9 +151,9 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         } catch (NotAllowedException notAllowed) {
             return notAllowed(rows, notAllowed);
         } catch (SQLException failure) {
-            return failed(connection, rows, failure);
+            return failed(connection, rows, failure, FailureKind.of(failure));
         } catch (RuntimeException | Error fault) {
-            return failed(connection, rows, BatchFailures.unforeseen(fault));
+            return failed(connection, rows, BatchFailures.unforeseen(fault), FailureKind.MAYBE_STORED);
         } finally {
             active.end();
         }
@@ -149,18 +162,63 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     private SendResult execute(ShardConnection connection, List<PendingWrite> rows, WriterStamp stamp)
             throws SQLException {
         long begin = System.nanoTime();
-        WriteStatement statement = WriteStatement.of(
-                rows.stream().map(PendingWrite::row).toList(), onDegraded == OnDegraded.REFUSE, maxClockSkew);
         BatchReply reply;
         try {
-            reply = statement.execute(connection.jdbc(), stamp);
+            reply = writeOrSingleOut(
+                    connection, rows.stream().map(PendingWrite::row).toList(), stamp);
         } catch (SQLException failure) {
-            if (RowLocks.isLocked(failure) && connection.kindOf(failure) == FailureKind.NOT_STORED) {
+            if (connection.kindOf(failure) == FailureKind.MAYBE_STORED) {
+                return failed(connection, rows, failure, FailureKind.MAYBE_STORED);
+            }
+            if (RowLocks.isLocked(failure)) {
                 return setAside(connection, rows, stamp, failure);
             }
             throw failure;
         }
+        if (reply.obstacle() == Obstacle.UNLOGGED
+                && !reply.applied()
+                && byTable(rows).size() > 1) {
+            // One unlogged table must not stop the writes to other maps.
+            active.end();
+            connection.close();
+            rows.forEach(row -> row.notStored(new SQLException(reply.obstacle().what())));
+            byTable(rows).forEach(this::apply);
+            return SendResult.ENDED;
+        }
         return replied(rows, stamp, reply, System.nanoTime() - begin);
+    }
+
+    /** Violations are routine in a user's table, so they must not cost the search by halves that finds a bad row in ours. */
+    private BatchReply writeOrSingleOut(ShardConnection connection, List<RowWrite> rows, WriterStamp stamp)
+            throws SQLException {
+        try {
+            return write(connection.jdbc(), rows, stamp);
+        } catch (SQLException failure) {
+            if (!FailureKind.isOfUserTable(failure, connection.kindOf(failure))
+                    || rows.stream().noneMatch(row -> row.table().config().hasUserTable())) {
+                throw failure;
+            }
+            metrics.retried();
+            return WriteStatement.afterRefusal(rows, guard, maxClockSkew).execute(connection.jdbc(), stamp);
+        }
+    }
+
+    private BatchReply write(Connection connection, List<RowWrite> rows, WriterStamp stamp) throws SQLException {
+        Map<String, Table> tables = new HashMap<>();
+        rows.forEach(row -> tables.putIfAbsent(row.table().name(), row.table()));
+        Guard chosen = quickGuard.choose(connection, tables.values());
+        BatchReply reply = WriteStatement.of(rows, chosen, maxClockSkew).execute(connection, stamp);
+        if (reply.applied() || chosen instanceof CommitGuard) {
+            return reply;
+        }
+        quickGuard.forget();
+        return WriteStatement.of(rows, guard, maxClockSkew).execute(connection, stamp);
+    }
+
+    private static Collection<List<PendingWrite>> byTable(List<PendingWrite> rows) {
+        return rows.stream()
+                .collect(groupingBy(row -> row.row().table().name()))
+                .values();
     }
 
     /** Somebody else has locked a row, or its table, for longer than a batch waits. */
@@ -175,28 +233,28 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         if (!heldUp.isEmpty()) {
             return SendResult.SOME_LOCKED;
         }
-        if ((!looksForNeedy && ++locksElsewhere < TRIES_AT_LOCKS_ELSEWHERE)
+        if ((!isolatingBlockedRow && ++locksElsewhere < TRIES_AT_LOCKS_ELSEWHERE)
                 || TableLocks.holdUp(connection.jdbc(), stamp.member())) {
             return SendResult.FAILED;
         }
         active.end();
         connection.close();
-        refuseNeedy(rows, failure);
+        isolateBlockedRow(rows, failure);
         return SendResult.ENDED;
     }
 
-    /** One row needs a lock that is on none of them, as its table's trigger or foreign key may: the others are not to wait for it. */
-    private void refuseNeedy(List<PendingWrite> rows, SQLException failure) {
-        if (looksForNeedy) {
+    /** Finds the row that waits for a lock outside the batch, for example through a trigger or foreign key, so that the others go on. */
+    private void isolateBlockedRow(List<PendingWrite> rows, SQLException failure) {
+        if (isolatingBlockedRow) {
             isolate(rows, failure);
             return;
         }
         log.warn("writes to {} wait for a lock that is on none of their rows: {}", pool.shard(), failure.getMessage());
-        looksForNeedy = true;
+        isolatingBlockedRow = true;
         try {
             isolate(rows, failure);
         } finally {
-            looksForNeedy = false;
+            isolatingBlockedRow = false;
             locksElsewhere = 0;
         }
     }
@@ -216,7 +274,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
             return SendResult.ENDED;
         }
         if (!reply.writer().fenced() && reply.writer().epoch() == stamp.epoch()) {
-            rows.forEach(row -> row.fail(BatchFailures.notReplicated(row)));
+            rows.forEach(row -> row.fail(BatchFailures.notReplicated(row, reply.obstacle())));
             return SendResult.ENDED;
         }
         writer.found(reply.writer());
@@ -226,17 +284,20 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     }
 
     private void acknowledge(List<PendingWrite> rows, BatchReply reply) {
-        if (reply.onQuorum()) {
+        if (!reply.expired().isEmpty()) {
+            metrics.expired(reply.expired().size());
+            rows.forEach(row -> row.foundExpired(reply.expired().get(row.address())));
+        }
+        if (reply.durable()) {
             rows.forEach(row -> complete(row, reply));
             return;
         }
         metrics.degraded();
-        switch (onDegraded) {
-            case REFUSE -> rows.forEach(row -> row.fail(BatchFailures.onOneMachine(row)));
-            case WARN -> {
-                log.warn("{} row(s) acknowledged that are on the primary of {} only", rows.size(), pool.shard());
-                rows.forEach(row -> complete(row, reply));
-            }
+        if (guard.enforced()) {
+            rows.forEach(row -> row.fail(BatchFailures.onOneMachine(row)));
+        } else {
+            log.warn("{} row(s) acknowledged that are on the primary of {} only", rows.size(), pool.shard());
+            rows.forEach(row -> complete(row, reply));
         }
     }
 
@@ -246,8 +307,14 @@ final class BatchWriter implements LaneWork<PendingWrite> {
      */
     private void complete(PendingWrite row, BatchReply reply) {
         AttemptOutcome outcome = reply.outcomeOf(row.row());
-        if (outcome == AttemptOutcome.APPLIED) {
-            migrationRetries.stored(row.operation().partition());
+        SQLException refusal = reply.userRows().refusalOf(row.address());
+        if (refusal != null) {
+            row.fail(BatchFailures.refusedByDatabase(row, refusal));
+        } else if (reply.altered().contains(row.address())) {
+            row.fail(BatchFailures.altered(row));
+        } else if (outcome == AttemptOutcome.APPLIED) {
+            migrationRetries.stored(row.partition());
+            row.storedAs(reply.userRows().documentOf(row.address()));
             row.succeed();
         } else {
             row.fail(BatchFailures.notTaken(row, outcome));
@@ -263,9 +330,10 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         return SendResult.FAILED;
     }
 
-    private SendResult failed(ShardConnection connection, List<PendingWrite> rows, SQLException failure) {
+    private SendResult failed(
+            ShardConnection connection, List<PendingWrite> rows, SQLException failure, FailureKind kind) {
         metrics.retried();
-        switch (connection.kindOf(failure)) {
+        switch (kind) {
             case ROW -> {
                 connection.rollBack();
                 active.end();

@@ -162,6 +162,11 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         return postponed || (inBatch && System.nanoTime() - batchBegan > SLOW_NANOS);
     }
 
+    /** Tells whether the lane is still at a batch that it began before this time. */
+    boolean isAtBatchFrom(long nanos) {
+        return inBatch && batchBegan - nanos <= 0;
+    }
+
     /** Whatever is thrown must not end the thread, for which all that comes would wait. */
     private void run() {
         boolean open = true;

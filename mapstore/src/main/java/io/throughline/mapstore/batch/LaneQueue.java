@@ -1,5 +1,6 @@
 package io.throughline.mapstore.batch;
 
+import io.throughline.mapstore.table.RowAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,12 +27,12 @@ final class LaneQueue<T extends Pending> {
 
     private final LaneLimits limits;
     private final Queue<T> offered = new ConcurrentLinkedQueue<>();
-    private final Room room;
+    private final QueueCapacity capacity;
     private final List<T> postponed = new ArrayList<>();
 
     LaneQueue(LaneLimits limits) {
         this.limits = limits;
-        this.room = new Room(limits);
+        this.capacity = new QueueCapacity(limits);
     }
 
     /**
@@ -41,7 +42,7 @@ final class LaneQueue<T extends Pending> {
      */
     boolean offer(T operation, boolean mayWait) {
         long until = mayWait ? operation.deadlineNanos() : System.nanoTime();
-        boolean letIn = operation.isOneOfMany() ? room.takeBefore(until) : room.take();
+        boolean letIn = operation.isOneOfMany() ? capacity.takeBefore(until) : capacity.take();
         if (letIn) {
             offered.add(operation);
         }
@@ -50,25 +51,25 @@ final class LaneQueue<T extends Pending> {
 
     /** As {@link Lane#offerAll}. */
     boolean offerAll(List<T> operations) {
-        return room.take(operations.size(), limits.mostOfMany()) && offered.addAll(operations);
+        return capacity.take(operations.size(), limits.mostOfMany()) && offered.addAll(operations);
     }
 
     /** As {@link #offer}, of what had been let in before. */
     void offerAgain(T operation) {
-        room.takeAgain(1);
+        capacity.takeAgain(1);
         offered.add(operation);
     }
 
     /** Has operations of the last batch come first in the next one, before a later write of the same row. */
     void postpone(List<T> operations) {
         postponed.addAll(0, operations);
-        room.takeAgain(operations.size());
+        capacity.takeAgain(operations.size());
     }
 
     /** The next batch; empty if nothing waits. */
     List<T> gather() {
         List<T> batch = new ArrayList<>();
-        Set<RowIdentity> rows = new HashSet<>();
+        Set<RowAddress> rows = new HashSet<>();
         List<T> again = new ArrayList<>();
         long bytes = 0;
         List<T> earlier = List.copyOf(postponed);
@@ -76,9 +77,9 @@ final class LaneQueue<T extends Pending> {
         for (T operation : earlier) {
             boolean fits = batch.size() < limits.batchLimit() && bytes < BATCH_BYTES;
             bytes += fits ? operation.bytes() : 0;
-            (fits && rows.add(RowIdentity.of(operation)) ? batch : again).add(operation);
+            (fits && rows.add(operation.address()) ? batch : again).add(operation);
         }
-        again.forEach(operation -> rows.add(RowIdentity.of(operation)));
+        again.forEach(operation -> rows.add(operation.address()));
         int limit = batch.size() + limits.batchLimit();
         long bytesLimit = bytes + BATCH_BYTES;
         while (batch.size() < limit && bytes < bytesLimit) {
@@ -87,10 +88,10 @@ final class LaneQueue<T extends Pending> {
                 break;
             }
             bytes += operation.bytes();
-            (rows.add(RowIdentity.of(operation)) ? batch : again).add(operation);
+            (rows.add(operation.address()) ? batch : again).add(operation);
         }
         postponed.addAll(again);
-        room.leave(batch.size());
+        capacity.leave(batch.size());
         return batch;
     }
 
@@ -101,6 +102,6 @@ final class LaneQueue<T extends Pending> {
 
     /** Operations that wait for a batch, now. */
     int size() {
-        return room.taken();
+        return capacity.taken();
     }
 }

@@ -6,6 +6,7 @@ import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.TableLocks;
 import io.throughline.mapstore.statement.TableLocks.Row;
+import io.throughline.mapstore.table.RowAddress;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ final class LockedWrites implements AutoCloseable {
     private final ShardPool pool;
     private final Duration patience;
     private final Consumer<PendingWrite> lane;
-    private final Set<RowIdentity> rows = ConcurrentHashMap.newKeySet();
+    private final Set<RowAddress> rows = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Locked> came = new LinkedBlockingQueue<>();
     private final List<Locked> waiting = new ArrayList<>();
     private final Thread thread;
@@ -75,12 +76,12 @@ final class LockedWrites implements AutoCloseable {
 
     /** Whether the write's row was locked when it was last looked at. */
     boolean know(PendingWrite write) {
-        return !rows.isEmpty() && rows.contains(RowIdentity.of(write));
+        return !rows.isEmpty() && rows.contains(write.address());
     }
 
     /** Takes a write whose row is locked. */
     void add(PendingWrite write) {
-        rows.add(RowIdentity.of(write));
+        rows.add(write.address());
         if (!write.isOnItsLane()) {
             write.setAside(true);
             came.add(new Locked(write, System.nanoTime()));
@@ -159,7 +160,7 @@ final class LockedWrites implements AutoCloseable {
 
     private static boolean isBeingInserted(ShardConnection connection, PendingWrite write) throws SQLException {
         try {
-            new TableLocks(write.row().table()).awaitInserts(connection.jdbc(), write.key(), write.partition());
+            new TableLocks(write.row().table()).awaitInserts(connection.jdbc(), write.row());
             return false;
         } catch (SQLException failure) {
             if (!RowLocks.isLocked(failure)) {
@@ -174,7 +175,7 @@ final class LockedWrites implements AutoCloseable {
         waiting.removeIf(locked -> locked.write == write);
         write.setAside(false);
         lane.accept(write);
-        rows.remove(RowIdentity.of(write));
+        rows.remove(write.address());
     }
 
     /** Not where it is a commit that waits for the standbys: that ends as other writes do, and they wait for it as well. */

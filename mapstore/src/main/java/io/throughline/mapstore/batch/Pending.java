@@ -2,7 +2,12 @@ package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -26,7 +31,8 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         GIVEN_UP
     }
 
-    private final RowOperation operation;
+    private final Verb verb;
+    private final RowAddress address;
     private final Duration timeout;
     private final long deadlineNanos;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.WAITING);
@@ -39,23 +45,29 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
     private volatile boolean beginsAgain;
     private volatile boolean oneOfMany;
 
-    Pending(RowOperation operation, Duration timeout) {
-        this.operation = operation;
+    Pending(Verb verb, RowAddress address, Duration timeout) {
+        this.verb = verb;
+        this.address = address;
         this.timeout = timeout;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
 
+    public final RowAddress address() {
+        return address;
+    }
+
+    /** Describes this operation for its errors and traces. */
     final RowOperation operation() {
-        return operation;
+        return address.operation(verb);
     }
 
-    /** That its row belongs to. */
+    /** Returns the partition of its row. */
     public final int partition() {
-        return operation.partition();
+        return address.partition();
     }
 
-    final String key() {
-        return operation.key();
+    final Key key() {
+        return address.key();
     }
 
     final Duration timeout() {
@@ -166,8 +178,8 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
      */
     ThroughlineException failure(ErrorCode code, String what, String wayOut, @Nullable Throwable cause) {
         return unanswered
-                ? operation.unknown(code, what + "; an earlier try got no answer", wayOut, cause)
-                : operation.refused(code, what, wayOut, cause);
+                ? operation().unknown(code, what + "; an earlier try got no answer", wayOut, cause)
+                : operation().refused(code, what, wayOut, cause);
     }
 
     final @Nullable Throwable lastFailure() {
@@ -243,6 +255,9 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
     /** What the last failure adds to an error's message. */
     final String lastFailureWords() {
         Throwable failure = lastFailure;
+        if (failure instanceof SQLTransientConnectionException && failure.getCause() instanceof SQLException reason) {
+            return "; the last failure: " + failure.getMessage() + ": " + reason.getMessage();
+        }
         return failure == null ? "" : "; the last failure: " + failure.getMessage();
     }
 }

@@ -4,8 +4,9 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.heap.LoadClaim;
-import io.throughline.mapstore.row.RowOperation;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -13,24 +14,19 @@ import org.jspecify.annotations.Nullable;
 /** A load that waits for its query, and mostly a caller with it. */
 public final class PendingLoad extends Pending {
 
-    private final MapTable table;
     private final @Nullable CompletableFuture<@Nullable Object> background;
     private volatile @Nullable Object column;
     private volatile @Nullable LoadClaim claim;
     private volatile int knownSize;
+    private volatile @Nullable Long end;
 
-    public PendingLoad(RowOperation operation, MapTable table, Duration timeout) {
-        this(operation, table, timeout, null);
+    public PendingLoad(RowAddress address, Duration timeout) {
+        this(address, timeout, null);
     }
 
     /** @param background takes the column of a load that nobody waits for. It is tried once, so that no other waits for it either */
-    public PendingLoad(
-            RowOperation operation,
-            MapTable table,
-            Duration timeout,
-            @Nullable CompletableFuture<@Nullable Object> background) {
-        super(operation, timeout);
-        this.table = table;
+    public PendingLoad(RowAddress address, Duration timeout, @Nullable CompletableFuture<@Nullable Object> background) {
+        super(Verb.LOAD, address, timeout);
         this.background = background;
     }
 
@@ -41,11 +37,11 @@ public final class PendingLoad extends Pending {
     /** Where standbys read, the primary's work is by the query and not by the key: only fuller queries spare it. */
     @Override
     boolean isWorthAPause() {
-        return table.readFrom() != ReadFrom.PRIMARY && isAwaited() && super.isWorthAPause();
+        return table().config().readFrom() != ReadFrom.PRIMARY && isAwaited() && super.isWorthAPause();
     }
 
-    MapTable table() {
-        return table;
+    Table table() {
+        return address().table();
     }
 
     /** The claim of the operation that this load belongs to, if that is known. */
@@ -74,6 +70,15 @@ public final class PendingLoad extends Pending {
                         reason,
                         "Ask for fewer keys at a time, or give the members a larger heap.",
                         null);
+    }
+
+    void endsAt(long nanoTime) {
+        end = nanoTime;
+    }
+
+    /** Returns the {@link System#nanoTime} at which the entry that was found expires, or null if it is permanent. */
+    public @Nullable Long end() {
+        return end;
     }
 
     void found(@Nullable Object found) {
@@ -114,7 +119,7 @@ public final class PendingLoad extends Pending {
 
     @Override
     int bytes() {
-        return key().length() + knownSize;
+        return key().estimatedBytes() + knownSize;
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowWrite;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +16,37 @@ public final class PendingWrite extends Pending {
     private final RowWrite row;
     private volatile boolean migrationRetry;
     private volatile boolean aside;
+    private volatile @Nullable Object expired;
+    private volatile @Nullable String stored;
 
     public PendingWrite(RowWrite row, Duration timeout) {
-        super(row.operation(), timeout);
+        super(row.verb(), row.address(), timeout);
         this.row = row;
     }
 
     public RowWrite row() {
         return row;
+    }
+
+    /** A put that is sent again may find its own first copy expired. That is no entry's end, because the put has not returned yet. */
+    void foundExpired(@Nullable Object column) {
+        if (row.value() == null || !mayBeStored()) {
+            expired = column;
+        }
+    }
+
+    /** Returns the column of the expired value that this write has removed from its row, if there was one. */
+    public @Nullable Object expired() {
+        return expired;
+    }
+
+    void storedAs(@Nullable String document) {
+        stored = document;
+    }
+
+    /** Returns the row that a put has left in a user's table, unless it has more than {@code max-value-bytes}. */
+    public @Nullable String stored() {
+        return stored;
     }
 
     /** Its partition has come lately, and this may be a store that its earlier owner has done. */
@@ -56,7 +79,7 @@ public final class PendingWrite extends Pending {
     @Override
     public int bytes() {
         ColumnValue column = row.value();
-        return ROW_OVERHEAD_BYTES + key().length() + (column == null ? 0 : column.bytes());
+        return ROW_OVERHEAD_BYTES + key().estimatedBytes() + (column == null ? 0 : column.bytes());
     }
 
     @Override

@@ -1,13 +1,14 @@
 package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.StandbyConnection;
 import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.LoadStatement;
-import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.PrimaryPosition;
 import io.throughline.mapstore.statement.StandbyLoadStatement;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,35 +46,39 @@ final class Refills {
      * @param largest of a value with more bytes than this, only the size is read
      * @throws SQLException if the primary fails
      */
-    LoadStatement.Reply read(Connection primary, MapTable table, WriterStamp stamp, List<String> keys, int largest)
+    LoadStatement.Reply read(Connection primary, Table table, WriterStamp stamp, List<Key> keys, int largest)
             throws SQLException {
         LoadStatement.@Nullable Reply reply = fromStandby(primary, table, stamp, keys, largest);
         if (reply == null) {
             return new LoadStatement(table).execute(primary, stamp, keys, largest);
         }
-        List<String> absent =
+        List<Key> absent =
                 keys.stream().filter(key -> !reply.sizes().containsKey(key)).toList();
         return absent.isEmpty() ? reply : reply.and(new LoadStatement(table).execute(primary, stamp, absent, largest));
     }
 
     private LoadStatement.@Nullable Reply fromStandby(
-            Connection primary, MapTable table, WriterStamp stamp, List<String> keys, int largest) throws SQLException {
-        if (table.readFrom() == ReadFrom.PRIMARY) {
+            Connection primary, Table table, WriterStamp stamp, List<Key> keys, int largest) throws SQLException {
+        if (table.config().readFrom() == ReadFrom.PRIMARY) {
             return null;
         }
-        try (StandbyConnection standby = standbys.next(table.readFrom() == ReadFrom.ANY)) {
+        try (StandbyConnection standby = standbys.next(table.config().readFrom() == ReadFrom.ANY)) {
             return standby == null ? null : ask(standby, PrimaryPosition.of(primary), table, stamp, keys, largest);
         }
     }
 
     private LoadStatement.@Nullable Reply ask(
             StandbyConnection standby,
-            PrimaryPosition position,
-            MapTable table,
+            @Nullable PrimaryPosition position,
+            Table table,
             WriterStamp stamp,
-            List<String> keys,
+            List<Key> keys,
             int largest) {
-        StandbyLoadStatement.Reply reply;
+        if (position == null) {
+            standby.discard(PrimaryPosition.UNKNOWN);
+            return null;
+        }
+        StandbyLoadStatement.Reply<LoadStatement.Reply> reply;
         try {
             reply = new StandbyLoadStatement(table).execute(standby.jdbc(), position, stamp, keys, largest);
         } catch (SQLException e) {

@@ -1,9 +1,10 @@
 package io.throughline.mapstore.batch;
 
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.ShardConnection;
-import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.TableLocks;
 import io.throughline.mapstore.statement.TableLocks.Row;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 final class RowLocks {
 
     /** Writes that share a look. */
-    private record Kind(MapTable table, boolean deletes) {
+    private record Kind(Table table, boolean deletes) {
 
         static Kind of(PendingWrite write) {
             return new Kind(write.row().table(), write.row().deletes());
@@ -31,7 +32,7 @@ final class RowLocks {
         Map<PendingWrite, Row> found = new HashMap<>();
         for (var each : writes.stream().collect(Collectors.groupingBy(Kind::of)).entrySet()) {
             Kind kind = each.getKey();
-            Map<String, Row> rows = rowStates(connection, kind, each.getValue());
+            Map<Key, Row> rows = rowStates(connection, kind, each.getValue());
             each.getValue().forEach(write -> found.put(write, state(rows.getOrDefault(write.key(), Row.UNSEEN), kind)));
         }
         return found;
@@ -42,9 +43,9 @@ final class RowLocks {
         return found == Row.UNSEEN && kind.deletes() ? Row.FREE : found;
     }
 
-    private static Map<String, Row> rowStates(ShardConnection connection, Kind kind, List<PendingWrite> writes)
+    private static Map<Key, Row> rowStates(ShardConnection connection, Kind kind, List<PendingWrite> writes)
             throws SQLException {
-        List<String> keys = writes.stream().map(PendingWrite::key).toList();
+        List<Key> keys = writes.stream().map(PendingWrite::key).toList();
         try {
             return new TableLocks(kind.table()).rowStates(connection.jdbc(), keys, kind.deletes());
         } catch (SQLException failure) {

@@ -8,6 +8,7 @@ import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.Standbys;
+import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.ShardWriter;
 import java.time.Duration;
@@ -53,6 +54,7 @@ public final class ShardLanes implements AutoCloseable {
             MigrationRetries migrationRetries,
             ShardMetrics metrics,
             WriteConfig write,
+            CommitGuard guard,
             ReadConfig read,
             Duration maxClockSkew,
             Executor threads,
@@ -66,8 +68,7 @@ public final class ShardLanes implements AutoCloseable {
         this.loadsOfOneBatch = read.batchLimit();
         String name = "throughline-" + pool.shard();
         this.locked = new LockedWrites(pool, write.timeout().dividedBy(LOCK_SHARE), this::offerAgain);
-        BatchWriter writer =
-                new BatchWriter(pool, shardWriter, migrationRetries, metrics, write.onDegraded(), maxClockSkew, locked);
+        BatchWriter writer = new BatchWriter(pool, shardWriter, migrationRetries, metrics, guard, maxClockSkew, locked);
         this.writes = new Lane<>(
                 name + "-write",
                 new LaneLimits(
@@ -137,7 +138,7 @@ public final class ShardLanes implements AutoCloseable {
      */
     public void submit(PendingWrite write) {
         shardWriter.use();
-        if (migrationRetries.mayCome(write.operation().partition())) {
+        if (migrationRetries.mayCome(write.partition())) {
             write.mayBeMigrationRetry();
         }
         if (!locked.know(write)) {
@@ -164,7 +165,7 @@ public final class ShardLanes implements AutoCloseable {
     }
 
     private void attachClaim(PendingLoad load) {
-        load.belongsTo(budget.claimOf(load.operation().map(), load.partition()));
+        load.belongsTo(budget.claimOf(load.table().map(), load.partition()));
     }
 
     /** Sends a load that nobody waits for along with others. False, and nothing is done, where the next batch has no room for it. */
@@ -207,5 +208,10 @@ public final class ShardLanes implements AutoCloseable {
         locked.close();
         loads.forEach(Lane::close);
         standbys.close();
+    }
+
+    /** Tells whether a batch of writes that began before this time may still be on its way, although its callers may have given up. */
+    public boolean isWritingSince(long nanos) {
+        return writes.isAtBatchFrom(nanos);
     }
 }

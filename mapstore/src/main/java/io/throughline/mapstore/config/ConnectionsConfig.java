@@ -19,4 +19,8 @@ public record ConnectionsConfig(
         Duration socketTimeout,
         Duration startTimeout,
         Tls tls,
-        @Nullable Path rootCertificate) {}
+        @Nullable Path rootCertificate) {
+
+    /** How many scans a member runs on one shard at the same time. Each has a connection outside the pool. */
+    public static final int FOR_SCANS = 3;
+}

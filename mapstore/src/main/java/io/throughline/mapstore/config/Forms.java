@@ -18,5 +18,10 @@ final class Forms {
             "(?!__)[^*\\x00-\\x1f]{1,255}",
             "one Hazelcast map's name, without wildcards; names starting with __ are Hazelcast's own");
 
+    /** Hazelcast knows one wildcard in a pattern, and cuts a map's name off at an @ before it compares. */
+    static final Form MAP_OR_PATTERN = Form.of(
+            "(?!__)(?=[^\\x00-\\x1f]{1,255}$)([^*]+|[^*@]*\\*[^*@]*)",
+            "a Hazelcast map's name, or a pattern with one * and no @; names starting with __ are Hazelcast's own");
+
     private Forms() {}
 }

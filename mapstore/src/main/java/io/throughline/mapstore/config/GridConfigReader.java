@@ -4,8 +4,10 @@ import io.throughline.mapstore.GridConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Reads throughline.yaml and the passwords that it points at. Everything about the file is checked here, before anything
@@ -27,10 +29,22 @@ public final class GridConfigReader {
 
     /** @throws GridConfigException if the file can't be used; the message names every mistake in it, with its line */
     public GridConfig read(Path file) {
+        return read(file, Set.of());
+    }
+
+    /** Like {@link #read}, but skips {@code migration}, for a program that changes no schema and so needs no owner's password. */
+    public GridConfig readWithoutMigration(Path file) {
+        return read(file, Set.of("migration"));
+    }
+
+    private GridConfig read(Path file, Set<String> skipped) {
         byte[] content = content(file);
         Problems problems = new Problems();
         try {
-            Section root = new Section("", YamlReader.read(SettingsText.of(content), problems), problems);
+            YamlNode.Mapping all = YamlReader.read(SettingsText.of(content), problems);
+            Map<String, YamlNode> entries = new LinkedHashMap<>(all.entries());
+            entries.keySet().removeAll(skipped);
+            Section root = new Section("", new YamlNode.Mapping(all.line(), entries), problems);
             CredentialsReader credentials = new CredentialsReader(folderOf(file), environment);
             GridConfig config = new GridSections(root, folderOf(file), credentials).read(file);
             problems.throwIfAny(file);

@@ -1,7 +1,10 @@
 package io.throughline.mapstore.config;
 
+import io.throughline.mapstore.PatchStatus.Kind;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of throughline.yaml, and checks what one of them demands of another. */
@@ -29,6 +32,7 @@ final class GridSections {
         int partitions = root.number("partitions", PARTITIONS);
         int members = root.number("members", MEMBERS);
         boolean strictLease = root.flag("strict-lease", false);
+        Durability durability = root.choice("durability", Durability.STANDBYS);
         DatabaseConfig database = database();
         MigrationConfig migration = migration(database);
         List<ShardConfig> shards = new ShardsReader().read(root);
@@ -36,8 +40,14 @@ final class GridSections {
         LimitsReader limits = new LimitsReader(root, folder);
         UndeclaredMaps undeclaredMaps =
                 root.has("undeclared-maps") ? root.choice("undeclared-maps", UndeclaredMaps.REFUSE) : null;
-        List<GridMapConfig> maps = new MapsReader(limits.readFrom()).read(root);
+        MapsReader.Maps maps = new MapsReader(
+                        root,
+                        limits.readFrom(),
+                        shards.stream().map(ShardConfig::name).toList())
+                .read(undeclaredMaps == UndeclaredMaps.STORE);
         ConsoleConfig console = console();
+        Set<Patch> switchedOff = switchedOff();
+        List<String> allowedPackages = AllowedPackagesReader.read(root);
         root.refuseUnknownKeys();
         return new GridConfig(
                 file,
@@ -53,9 +63,13 @@ final class GridSections {
                 limits.read(),
                 limits.attempts(),
                 limits.fallback(),
-                maps,
+                maps.byName(),
                 undeclaredMaps,
-                console);
+                console,
+                durability,
+                switchedOff,
+                allowedPackages,
+                maps.patterns());
     }
 
     private ConsoleConfig console() {
@@ -65,6 +79,18 @@ final class GridSections {
                 section.flag("show-values", ConsoleConfig.DEFAULT.showValues()));
         section.refuseUnknownKeys();
         return console;
+    }
+
+    private Set<Patch> switchedOff() {
+        Section section = root.section("speed-ups");
+        Set<Patch> off = EnumSet.noneOf(Patch.class);
+        for (Patch patch : Patch.of(Kind.SPEED_UP)) {
+            if (!section.flag(patch.key(), true)) {
+                off.add(patch);
+            }
+        }
+        section.refuseUnknownKeys();
+        return off;
     }
 
     private DatabaseConfig database() {

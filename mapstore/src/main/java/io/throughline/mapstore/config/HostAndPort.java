@@ -17,9 +17,14 @@ public record HostAndPort(String host, int port) {
         return HostSyntax.parse(text);
     }
 
+    /** The host as a URL spells it, with an IPv6 address in brackets. */
+    public String hostInUrl() {
+        return host.contains(":") ? "[" + host + "]" : host;
+    }
+
     /** As it stands in throughline.yaml: {@code db1.example:5432}, {@code [::1]:5432}. */
     @Override
     public String toString() {
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return hostInUrl() + ":" + port;
     }
 }

@@ -10,7 +10,7 @@ final class LimitsReader {
     private static final Bounds<Integer> POOL_SIZE =
             new Bounds<>(5, 4, 100, "every member opens this many connections to every shard");
     private static final Bounds<Duration> CONNECT_TIMEOUT =
-            seconds(2, 1, 60, "each host of a shard is tried for this long in turn while the primary is looked for");
+            seconds(2, 1, 60, "a host of a shard that does not answer is given up after this long");
     private static final Bounds<Duration> SOCKET_TIMEOUT =
             seconds(5, 1, 600, "a dead primary is noticed after this long at the latest");
     private static final Bounds<Duration> START_TIMEOUT =

@@ -15,7 +15,12 @@ final class MapDeclaration {
     private MapDeclaration() {}
 
     /** Sentences without the last full stop. */
-    static String missing(String map, List<GridMapConfig> maps) {
+    static String missing(String map, GridConfig config) {
+        if (config.patterns().matching(map).isPresent()) {
+            return "the map's name '" + SettingsText.shown(map) + "' cannot be stored; expected: "
+                    + MapPatterns.NAME_RULE;
+        }
+        List<GridMapConfig> maps = config.tables();
         List<String> names = maps.stream().map(GridMapConfig::name).toList();
         String meant = KnownKeys.nearest(map, names)
                 .map(near -> "did you mean " + near + "? ")
@@ -43,9 +48,18 @@ final class MapDeclaration {
         return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
+    /** Returns the schema of a pattern that names none, such as {@code orders_any} for {@code orders-*}. */
+    static String schemaOfPattern(String pattern) {
+        return plain(pattern.replace("*", "any"));
+    }
+
+    private static String plain(String name) {
+        return name.toLowerCase(java.util.Locale.ROOT).replaceAll("[^a-z0-9_]", "_");
+    }
+
     /** One that a map may have whose name is none. */
     static String freeSchema(String map, Predicate<String> taken) {
-        String plain = map.toLowerCase(java.util.Locale.ROOT).replaceAll("[^a-z0-9_]", "_");
+        String plain = plain(map);
         return Stream.concat(
                         Stream.of(plain, "map_" + plain),
                         IntStream.iterate(2, number -> number + 1).mapToObj(number -> "map_" + number + "_" + plain))

@@ -17,12 +17,21 @@ import java.util.Set;
  */
 public final class PasswordFile {
 
-    private static final int LARGEST = 4096;
+    /** The most that PostgreSQL accepts (PG_MAX_AUTH_TOKEN_LENGTH). The access tokens of cloud providers have several kilobytes. */
+    private static final int LARGEST = 65_535;
 
     private PasswordFile() {}
 
-    /** @throws IllegalArgumentException with what is wrong with the file and what would be right; never its content */
+    /**
+     * @return a secret whose {@link Secret#current} follows the file
+     * @throws IllegalArgumentException with what is wrong with the file and what would be right; never its content
+     */
     public static Secret read(Path file) {
+        String password = content(file);
+        return new Secret(password, new ChangingPassword(file, password));
+    }
+
+    static String content(Path file) {
         FileFault.of(file).ifPresent(fault -> {
             throw new IllegalArgumentException(file + fault);
         });
@@ -40,7 +49,7 @@ public final class PasswordFile {
         }
     }
 
-    private static Secret password(Path file, String content) {
+    private static String password(Path file, String content) {
         String password = content.endsWith("\n") ? content.substring(0, content.length() - 1) : content;
         password = password.endsWith("\r") ? password.substring(0, password.length() - 1) : password;
         if (password.isBlank()) {
@@ -50,7 +59,7 @@ public final class PasswordFile {
             throw new IllegalArgumentException(
                     file + " holds more than one line; it should hold the password and nothing else");
         }
-        return new Secret(password);
+        return password;
     }
 
     private static void refuseOpenTo(Path file) throws IOException {

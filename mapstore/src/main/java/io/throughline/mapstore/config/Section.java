@@ -212,10 +212,14 @@ final class Section {
 
     /** The blocks below this key by the names that the operator gave them, in the file's order. */
     Map<String, Section> named(String key, String what, Form form) {
+        return named(key, what, form, false);
+    }
+
+    Map<String, Section> named(String key, String what, Form form, boolean mayBeEmpty) {
         Map<String, Section> sections = new LinkedHashMap<>();
         YamlNode names = node(key);
         Mapping block = names == null ? absent() : block(names, pathOf(key), "");
-        if (block.entries().isEmpty()) {
+        if (block.entries().isEmpty() && !mayBeEmpty) {
             problem(key, "names no " + what + "; at least one is needed");
         }
         block.entries().forEach((name, node) -> {

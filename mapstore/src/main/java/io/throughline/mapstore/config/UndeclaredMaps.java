@@ -5,5 +5,7 @@ public enum UndeclaredMaps {
     /** Whatever would read or write an entry of it is refused. */
     REFUSE,
     /** Hazelcast keeps it in memory, and nowhere else. */
-    MEMORY
+    MEMORY,
+    /** It is written through, with keys and values of the format {@code any}. */
+    STORE
 }

@@ -4,7 +4,9 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.LockHolders;
+import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.mapstore.statement.TableLocks;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,6 +19,7 @@ final class DirectFailures {
     private final long timeoutMillis;
     private @Nullable SQLException last;
     private boolean metLockWithoutHolder;
+    private int duplicates;
 
     DirectFailures(RowOperation operation, Duration timeout) {
         this.operation = operation;
@@ -38,6 +41,12 @@ final class DirectFailures {
         boolean first = !metLockWithoutHolder;
         metLockWithoutHolder = true;
         return first;
+    }
+
+    /** MERGE fails with a unique violation if another session inserts the same key at that moment. The next try finds that row. */
+    boolean isFirstDuplicate() {
+        SQLException failure = last;
+        return failure != null && "23505".equals(failure.getSQLState()) && ++duplicates == 1;
     }
 
     ThroughlineException locked(LockHolders holders, Duration waited, boolean mayBeStored) {
@@ -71,8 +80,16 @@ final class DirectFailures {
         return failed(
                 mayBeStored,
                 ErrorCode.DATABASE_REFUSED,
-                "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage(),
+                "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + withoutRow(failure),
                 "Correct the row, the table or the role's rights.");
+    }
+
+    /** The detail of a NOT NULL or CHECK violation lists the whole row, also the columns that a map omits. */
+    private static String withoutRow(SQLException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return "23502".equals(failure.getSQLState()) || "23514".equals(failure.getSQLState())
+                ? message.lines().findFirst().orElse("")
+                : message;
     }
 
     ThroughlineException ahead(long millis, boolean mayBeStored) {
@@ -91,12 +108,12 @@ final class DirectFailures {
                 last);
     }
 
-    ThroughlineException notReplicated(boolean mayBeStored) {
-        return failed(
-                mayBeStored,
-                ErrorCode.NOT_REPLICATED,
-                "the shard's synchronous replication is off, so an acknowledged write would be on one machine only",
-                "Set synchronous_standby_names again, and synchronous_commit to on, or choose write.on-degraded: warn.");
+    ThroughlineException notReplicated(Obstacle obstacle, boolean mayBeStored) {
+        return failed(mayBeStored, ErrorCode.NOT_REPLICATED, obstacle.what(), obstacle.wayOut());
+    }
+
+    UnknownOutcomeException altered() {
+        return operation.unknown(ErrorCode.WRITE_ALTERED, InterceptedRows.WHAT, InterceptedRows.WAY_OUT, null);
     }
 
     UnknownOutcomeException onOneMachine() {

@@ -5,24 +5,28 @@ import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.routing.ShardMap;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.schema.SchemaCheck;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.schema.UserTables;
+import io.throughline.mapstore.table.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The shards of a grid as a client sees them. Thread-safe. */
 public final class DirectGrid implements AutoCloseable {
 
     private final GridConfig config;
-    private final ShardMap shardMap;
+    private final Routes routes;
     private final Map<String, DirectShard> shards = new LinkedHashMap<>();
 
-    private DirectGrid(GridConfig config, ShardMap shardMap, MeterRegistry meters) {
+    private final Map<String, GridMapConfig> userTables = new ConcurrentHashMap<>();
+
+    private DirectGrid(GridConfig config, Routes routes, MeterRegistry meters) {
         this.config = config;
-        this.shardMap = shardMap;
+        this.routes = routes;
         for (ShardConfig shard : config.shards()) {
             shards.put(shard.name(), new DirectShard(config, shard, meters));
         }
@@ -35,7 +39,8 @@ public final class DirectGrid implements AutoCloseable {
      *     what it says isn't what the file says
      */
     public static DirectGrid open(GridConfig config, MeterRegistry meters) {
-        return new DirectGrid(config, SchemaCheck.shardMapOfAnyShard(config), meters);
+        return new DirectGrid(
+                config, new Routes(SchemaCheck.shardMapOfAnyShard(config), config.shardsOfUserTables()), meters);
     }
 
     public GridConfig config() {
@@ -46,21 +51,44 @@ public final class DirectGrid implements AutoCloseable {
         return List.copyOf(shards.keySet());
     }
 
-    /** @throws GridConfigException if throughline.yaml has no such map */
-    public DirectMap map(String name) {
-        GridMapConfig map = config.map(name)
-                .orElseThrow(() -> new GridConfigException(config.file() + " has no map '" + name
-                        + "' under maps: it has "
-                        + config.maps().stream().map(GridMapConfig::name).toList()));
-        return new DirectMap(MapTable.of(map), ValueCodec.of(map), this);
+    /**
+     * The first call for a map on a user's table asks its shard for the table's columns.
+     *
+     * @throws GridConfigException if throughline.yaml has no such map, or its keys have another class
+     * @throws io.throughline.mapstore.StartRefusedException if that table cannot be looked up or used
+     */
+    public DirectMap map(String name, Class<?> keyClass) {
+        GridMapConfig declared = config.map(name).orElseThrow(() -> new GridConfigException(missing(name)));
+        GridMapConfig map = declared.hasUserTable()
+                ? userTables.computeIfAbsent(
+                        name,
+                        absent -> UserTables.lookUp(
+                                config, declared, config.connections().startTimeout()))
+                : declared;
+        Table table = Table.of(map);
+        Class<?> expected = table.keyType().javaType();
+        if (keyClass != expected && !table.keyType().isSerialized()) {
+            throw new GridConfigException("map '" + name + "' has key-format "
+                    + map.keyFormat().name().toLowerCase(Locale.ROOT) + " in " + config.file() + ", so its keys are "
+                    + expected.getSimpleName() + " and not " + keyClass.getSimpleName() + ". Open it with map(\"" + name
+                    + "\", " + expected.getSimpleName() + ".class).");
+        }
+        return new DirectMap(table, this);
     }
 
-    int partitionOf(String key) {
-        return KeyPartition.of(key, config.partitions());
+    private String missing(String name) {
+        return config.patterns().isEmpty()
+                ? config.file() + " has no map '" + name + "' under maps: it has "
+                        + config.maps().stream().map(GridMapConfig::name).toList()
+                : config.missing(name);
     }
 
-    DirectShard shardOf(int partition) {
-        DirectShard shard = shards.get(shardMap.shardOf(partition));
+    Routes routes() {
+        return routes;
+    }
+
+    DirectShard shard(String name) {
+        DirectShard shard = shards.get(name);
         if (shard == null) {
             throw new IllegalStateException("the shard map was checked against the file");
         }

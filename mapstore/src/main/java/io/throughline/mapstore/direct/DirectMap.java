@@ -1,74 +1,136 @@
 package io.throughline.mapstore.direct;
 
-import io.throughline.mapstore.row.ColumnValue;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.row.InvalidRowException;
-import io.throughline.mapstore.row.RowKey;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.row.ValueCodec;
-import io.throughline.mapstore.statement.DirectWrite;
-import io.throughline.mapstore.statement.DirectWrite.Kind;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.row.TimeToLive;
+import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.UserTable;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One map's operations at the shards. Making one checks its key and value, and sends nothing. Thread-safe.
+ * One map's operations at the shards. Making one checks its key and value, and sends nothing. Keys and values of the format
+ * {@code any} come and go as {@code Serialized}. Thread-safe.
  *
  * <p>Every method throws {@link io.throughline.mapstore.RefusedException} where the key or a value can't be a row's, and
  * {@link NullPointerException} where one is null, as Hazelcast's maps do: a null value would be a remove.
  */
 public final class DirectMap {
 
-    private final MapTable table;
-    private final ValueCodec codec;
+    private final Table table;
     private final DirectGrid grid;
 
-    DirectMap(MapTable table, ValueCodec codec, DirectGrid grid) {
+    DirectMap(Table table, DirectGrid grid) {
         this.table = table;
-        this.codec = codec;
         this.grid = grid;
     }
 
-    public DirectOperation put(String key, Object value) {
-        return write(Kind.PUT, Verb.PUT, key, given(value), null);
+    public boolean hasSerializedKeys() {
+        return table.keyType().isSerialized();
+    }
+
+    public boolean hasSerializedValues() {
+        return table.valueType().isSerialized();
+    }
+
+    /** Tells whether the map has {@code value-format: columns}, so that its values come and go as {@code GenericRecord}. */
+    public boolean hasRecords() {
+        return table.config().hasRecords();
+    }
+
+    /** Returns what an attempt carries to a member for a value that {@link #put} has accepted. A record travels as JSON. */
+    public Object inAttempt(Object value) {
+        try {
+            return table instanceof UserTable user && value instanceof GenericRecord compact
+                    ? user.documents().toJson(compact)
+                    : value;
+        } catch (InvalidRowException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    public DirectOperation put(Object key, Object value) {
+        return write(Kind.PUT, key, given(value), null);
+    }
+
+    /**
+     * @param ttl counted on the shard's clock from when the row is written
+     * @throws IllegalArgumentException if the time to live is not positive
+     * @throws io.throughline.mapstore.RefusedException if the map lacks {@code entry-ttl: row}
+     */
+    public DirectOperation put(Object key, Object value, Duration ttl) {
+        return write(Kind.PUT, key, given(value), null, Objects.requireNonNull(ttl, "the time to live is null"));
     }
 
     /** Leaves a tombstone, so that nothing late brings the key back. */
-    public DirectOperation remove(String key) {
-        return write(Kind.REMOVE, Verb.REMOVE, key, null, null);
+    public DirectOperation remove(Object key) {
+        return write(Kind.REMOVE, key, null, null);
     }
 
-    public DirectOperation putIfAbsent(String key, Object value) {
-        return write(Kind.PUT_IF_ABSENT, Verb.PUT, key, given(value), null);
+    public DirectOperation putIfAbsent(Object key, Object value) {
+        return write(Kind.PUT_IF_ABSENT, key, given(value), null);
     }
 
-    /** @param expected compared with the row's value byte for byte */
-    public DirectOperation replace(String key, Object expected, Object value) {
-        return write(Kind.REPLACE, Verb.PUT, key, given(value), given(expected));
+    /** Takes a time to live as {@link #put(Object, Object, Duration)} does. */
+    public DirectOperation putIfAbsent(Object key, Object value, Duration ttl) {
+        return write(
+                Kind.PUT_IF_ABSENT, key, given(value), null, Objects.requireNonNull(ttl, "the time to live is null"));
     }
 
-    public DirectRead read(String key) {
-        RowOperation operation = operation(Verb.LOAD, key);
-        try {
-            RowKey.check(key);
-            DirectShard shard = grid.shardOf(operation.partition());
-            return new DirectRead(operation, codec, shard.name(), shard.reads(table));
-        } catch (InvalidRowException e) {
-            throw operation.refused(e.code(), e.fault(), "Correct the key.", null);
+    /**
+     * Makes the entry permanent, as Hazelcast's replace does.
+     *
+     * @param expected compared with the row's value byte for byte
+     */
+    public DirectOperation replace(Object key, Object expected, Object value) {
+        if (hasRecords()) {
+            throw address(Kind.REPLACE.verb(), key)
+                    .operation(Kind.REPLACE.verb())
+                    .refused(
+                            ErrorCode.VALUE_TYPE,
+                            "PostgreSQL cannot compare a row with a Compact record",
+                            "Use replace of the plain IMap, or value-format: json.",
+                            null);
         }
+        return write(Kind.REPLACE, key, given(value), given(expected));
     }
 
-    private DirectOperation write(Kind kind, Verb verb, String key, @Nullable Object value, @Nullable Object expected) {
-        RowOperation operation = operation(verb, key);
-        try {
-            RowKey.check(key);
-            DirectWrite write = new DirectWrite(kind, operation, table, column(value), column(expected), newId(kind));
-            return new DirectOperation(write, codec, grid.shardOf(operation.partition()));
-        } catch (InvalidRowException e) {
-            throw operation.refused(e.code(), e.fault(), "Correct the key or the value.", null);
+    public DirectRead read(Object key) {
+        RowAddress row = address(Verb.LOAD, key);
+        return new DirectRead(row, grid.shard(row.shard()).reads(table));
+    }
+
+    private DirectOperation write(Kind kind, Object key, @Nullable Object value, @Nullable Object expected) {
+        return write(kind, key, value, expected, null);
+    }
+
+    private DirectOperation write(
+            Kind kind, Object key, @Nullable Object value, @Nullable Object expected, @Nullable Duration ttl) {
+        RowAddress row = address(kind.verb(), key);
+        if (ttl != null && !table.config().rowsExpire()) {
+            throw row.operation(kind.verb())
+                    .refused(
+                            ErrorCode.EXPIRY_UNSUPPORTED,
+                            "the map does not store a time to live with its rows",
+                            "Set entry-ttl: row for the map in throughline.yaml (docs/expiry.md).",
+                            null);
         }
+        long ttlMillis = ttl == null ? TimeToLive.NONE : TimeToLive.of(ttl);
+        DirectWrite write = new DirectWrite(
+                kind,
+                row,
+                value == null ? null : row.check(value),
+                expected == null ? null : row.checkExpected(expected),
+                newId(kind),
+                ttlMillis);
+        return new DirectOperation(write, grid.shard(row.shard()));
     }
 
     // A caller that isn't checked for nulls may bring one.
@@ -82,13 +144,15 @@ public final class DirectMap {
         return kind.conditional() ? random | 1 : random & ~1;
     }
 
-    private @Nullable ColumnValue column(@Nullable Object value) throws InvalidRowException {
-        return value == null ? null : codec.toColumn(value);
-    }
-
-    private RowOperation operation(Verb verb, String key) {
-        int partition = grid.partitionOf(Objects.requireNonNull(key, "the key is null"));
-        return new RowOperation(
-                verb, table.map(), key, partition, grid.shardOf(partition).name());
+    private RowAddress address(Verb verb, Object key) {
+        Objects.requireNonNull(key, "the key is null");
+        if (!table.keyType().javaType().isInstance(key)) {
+            // It has no partition here. Only a caller that has defeated the compiler's check of K can bring one.
+            throw new ClassCastException("a key of map '" + table.map() + "' must be a "
+                    + table.keyType().javaType().getName() + ", not a "
+                    + key.getClass().getName());
+        }
+        int partition = KeyPartition.of(table.keyType(), key, grid.config().partitions());
+        return RowAddress.of(verb, table, key, partition, grid.routes().shardOf(table.map(), partition));
     }
 }

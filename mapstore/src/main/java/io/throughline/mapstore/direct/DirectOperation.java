@@ -4,9 +4,9 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.row.RowOperation;
-import io.throughline.mapstore.row.ValueCodec;
-import io.throughline.mapstore.statement.DirectWrite;
+import io.throughline.mapstore.table.DirectWrite;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -14,17 +14,21 @@ import org.jspecify.annotations.Nullable;
 public final class DirectOperation {
 
     private final DirectWrite write;
-    private final ValueCodec codec;
     private final DirectShard shard;
 
-    DirectOperation(DirectWrite write, ValueCodec codec, DirectShard shard) {
+    DirectOperation(DirectWrite write, DirectShard shard) {
         this.write = write;
-        this.codec = codec;
         this.shard = shard;
     }
 
-    public String key() {
-        return write.operation().key();
+    /** Returns the key in a form that Hazelcast takes. It is immutable, and fit for a hash map. */
+    public Object key() {
+        return Serialization.forHazelcast(write.address().key().toObject());
+    }
+
+    /** Returns the time to live to give to Hazelcast with an attempt, or 0 if the entry is permanent. */
+    public long ttlMillis() {
+        return write.ttlMillis();
     }
 
     public String shard() {
@@ -47,7 +51,9 @@ public final class DirectOperation {
     public DirectOutcome run(@Nullable SentAttempt attempt, Sending sending) {
         DirectOutcome outcome = shard.write(write, attempt, sending);
         Object column = outcome.current();
-        return column == null ? outcome : new DirectOutcome(outcome.applied(), codec.fromColumn(column));
+        return column == null
+                ? outcome
+                : new DirectOutcome(outcome.applied(), write.address().value(column));
     }
 
     /** As {@link RowOperation#refused}. */

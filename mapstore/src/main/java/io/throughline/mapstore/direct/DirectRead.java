@@ -2,23 +2,21 @@ package io.throughline.mapstore.direct;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.row.RowOperation;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A read of one row, past the cache. Thread-safe. */
 public final class DirectRead {
 
-    private final RowOperation operation;
-    private final ValueCodec codec;
-    private final String shard;
+    private final RowAddress row;
     private final TableReads reads;
 
-    DirectRead(RowOperation operation, ValueCodec codec, String shard, TableReads reads) {
-        this.operation = operation;
-        this.codec = codec;
-        this.shard = shard;
+    DirectRead(RowAddress row, TableReads reads) {
+        this.row = row;
         this.reads = reads;
     }
 
@@ -28,12 +26,13 @@ public final class DirectRead {
      */
     public record Found(@Nullable Object value, long begunNanos) {}
 
-    public String key() {
-        return operation.key();
+    /** Returns the key in a form that Hazelcast takes. It is immutable, and fit for a hash map. */
+    public Object key() {
+        return Serialization.forHazelcast(row.key().toObject());
     }
 
     public String shard() {
-        return shard;
+        return row.shard();
     }
 
     /**
@@ -43,12 +42,12 @@ public final class DirectRead {
      * @return null where the lane has no place for it
      */
     public @Nullable CompletableFuture<Found> start(Sending sending, Turns lane) {
-        PendingRead read = new PendingRead(operation, codec, sending, reads);
+        PendingRead read = new PendingRead(row, sending, reads);
         return reads.add(read, lane) ? read.result() : null;
     }
 
     /** As {@link RowOperation#refused}. */
     public RefusedException refused(ErrorCode code, String what, String wayOut, @Nullable Throwable cause) {
-        return operation.refused(code, what, wayOut, cause);
+        return row.operation(Verb.LOAD).refused(code, what, wayOut, cause);
     }
 }

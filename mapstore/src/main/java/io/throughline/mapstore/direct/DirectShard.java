@@ -2,19 +2,19 @@ package io.throughline.mapstore.direct;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.Standbys;
+import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.DirectStatement;
-import io.throughline.mapstore.statement.DirectWrite;
 import io.throughline.mapstore.statement.LockHolders;
-import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.TableLocks;
+import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -40,8 +40,8 @@ final class DirectShard implements AutoCloseable {
 
     DirectShard(GridConfig config, ShardConfig shard, MeterRegistry meters) {
         this.config = config;
-        this.mustBeGuarded = config.write().onDegraded() == OnDegraded.REFUSE;
-        this.statement = new DirectStatement(config.attempts().maxClockSkew(), mustBeGuarded);
+        this.mustBeGuarded = !config.acknowledgesDegraded();
+        this.statement = new DirectStatement(config.attempts().maxClockSkew(), CommitGuard.of(config));
         ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "throughline client");
         this.pool = new ShardPool(
@@ -119,6 +119,9 @@ final class DirectShard implements AutoCloseable {
             switch (connection.kindOf(failure)) {
                 case ROW -> {
                     connection.rollBack();
+                    if (write.table().config().hasUserTable() && failures.isFirstDuplicate()) {
+                        return null;
+                    }
                     throw failures.refusedByDatabase(failure, seal);
                 }
                 case NOT_STORED -> {
@@ -151,7 +154,7 @@ final class DirectShard implements AutoCloseable {
         }
         if (waited.compareTo(sending.timeout().dividedBy(LOCK_SHARE)) > 0) {
             LockHolders holders = new TableLocks(write.table())
-                    .holders(connection.jdbc(), write.operation().key(), waited);
+                    .holders(connection.jdbc(), write.address().key(), waited);
             if (holders.sessions().isEmpty() && failures.firstWithoutHolder()) {
                 return; // whoever had it may have let go of it just now
             }
@@ -168,7 +171,7 @@ final class DirectShard implements AutoCloseable {
                 write, reply, deadline, copies.firstSent(), config.attempts().maxClockSkew(), mustBeGuarded);
         return switch (verdict) {
             case WRITTEN -> {
-                if (mustBeGuarded && !reply.onQuorum()) {
+                if (mustBeGuarded && !reply.durable()) {
                     throw failures.onOneMachine();
                 }
                 yield DirectOutcome.APPLIED;
@@ -187,11 +190,12 @@ final class DirectShard implements AutoCloseable {
                 yield null;
             }
             case FORGOTTEN -> throw failures.forgotten();
-            case NOT_REPLICATED -> throw failures.notReplicated(copies.mayArrive());
+            case NOT_REPLICATED -> throw failures.notReplicated(reply.obstacle(), copies.mayArrive());
+            case ALTERED -> throw failures.altered();
         };
     }
 
-    TableReads reads(MapTable table) {
+    TableReads reads(Table table) {
         return reads.computeIfAbsent(
                 table.map(),
                 map -> new TableReads(table, pool, standbys, config.read().batchLimit()));

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.direct;
 
-import com.hazelcast.internal.util.HashUtil;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.row.KeyType;
 
 /**
  * A key's partition as Hazelcast has it, without asking a client that may have lost every member. The same in every
@@ -12,14 +12,17 @@ public final class KeyPartition {
 
     private KeyPartition() {}
 
-    /** @param key well-formed text, as a row's key is */
+    /** Returns the partition of a text key. */
     public static int of(String key, int partitionCount) {
-        byte[] utf8 = key.getBytes(StandardCharsets.UTF_8);
-        byte[] serialized = ByteBuffer.allocate(4 + utf8.length)
-                .putInt(utf8.length)
-                .put(utf8)
-                .array();
-        int hash = HashUtil.MurmurHash3_x86_32(serialized, 0, serialized.length);
-        return HashUtil.hashToIndex(hash, partitionCount);
+        return of(KeyType.text(), key, partitionCount);
+    }
+
+    /** @param key an object of the type's class, which need not be a valid key */
+    public static int of(KeyType type, Object key, int partitionCount) {
+        if (key instanceof Serialized whole && whole.partitionHash() != 0) {
+            return HazelcastRuntime.partitionOfHash(whole.partitionHash(), partitionCount);
+        }
+        byte[] serialized = type.serialize(key);
+        return HazelcastRuntime.partitionOf(serialized, partitionCount);
     }
 }

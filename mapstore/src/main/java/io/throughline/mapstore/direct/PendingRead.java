@@ -1,7 +1,9 @@
 package io.throughline.mapstore.direct;
 
-import io.throughline.mapstore.row.RowOperation;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -9,20 +11,18 @@ import org.jspecify.annotations.Nullable;
 /** A read that waits for its row; to run it is its turn. For one thread at a time, but for its result. */
 final class PendingRead implements Runnable {
 
-    private final RowOperation operation;
-    private final ValueCodec codec;
+    private final RowAddress row;
     private final Sending sending;
     private final TableReads reads;
     private final DirectFailures failures;
     private final CompletableFuture<DirectRead.Found> result = new CompletableFuture<>();
     private List<PendingRead> heldUp = List.of();
 
-    PendingRead(RowOperation operation, ValueCodec codec, Sending sending, TableReads reads) {
-        this.operation = operation;
-        this.codec = codec;
+    PendingRead(RowAddress row, Sending sending, TableReads reads) {
+        this.row = row;
         this.sending = sending;
         this.reads = reads;
-        this.failures = new DirectFailures(operation, sending.timeout());
+        this.failures = new DirectFailures(row.operation(Verb.LOAD), sending.timeout());
     }
 
     @Override
@@ -30,8 +30,8 @@ final class PendingRead implements Runnable {
         reads.run(this);
     }
 
-    String key() {
-        return operation.key();
+    Key key() {
+        return row.key();
     }
 
     CompletableFuture<DirectRead.Found> result() {
@@ -65,7 +65,11 @@ final class PendingRead implements Runnable {
     }
 
     void found(@Nullable Object column, long begunNanos) {
-        result.complete(new DirectRead.Found(column == null ? null : codec.fromColumn(column), begunNanos));
+        try {
+            result.complete(new DirectRead.Found(column == null ? null : row.value(column), begunNanos));
+        } catch (RefusedException damaged) {
+            fail(damaged);
+        }
     }
 
     void fail(Throwable failure) {

@@ -3,15 +3,17 @@ package io.throughline.mapstore.direct;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.StandbyConnection;
 import io.throughline.mapstore.shard.Standbys;
-import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.PrimaryPosition;
 import io.throughline.mapstore.statement.StandbyLoadStatement;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A client's reads on the standbys of one shard, which find what the primary would have found, as members' do. Thread-safe. */
 final class StandbyReads implements AutoCloseable {
@@ -38,18 +40,22 @@ final class StandbyReads implements AutoCloseable {
      *
      * @throws SQLException if the primary fails
      */
-    Map<String, Object> read(Connection primary, MapTable table, List<String> keys) throws SQLException {
-        if (table.readFrom() == ReadFrom.PRIMARY) {
+    Map<Key, Object> read(Connection primary, Table table, List<Key> keys) throws SQLException {
+        if (table.config().readFrom() == ReadFrom.PRIMARY) {
             return Map.of();
         }
-        try (StandbyConnection standby = standbys.next(table.readFrom() == ReadFrom.ANY)) {
+        try (StandbyConnection standby = standbys.next(table.config().readFrom() == ReadFrom.ANY)) {
             return standby == null ? Map.of() : ask(standby, PrimaryPosition.of(primary), table, keys);
         }
     }
 
-    private Map<String, Object> ask(
-            StandbyConnection standby, PrimaryPosition position, MapTable table, List<String> keys) {
-        StandbyLoadStatement.Reply reply;
+    private Map<Key, Object> ask(
+            StandbyConnection standby, @Nullable PrimaryPosition position, Table table, List<Key> keys) {
+        if (position == null) {
+            standby.discard(PrimaryPosition.UNKNOWN);
+            return Map.of();
+        }
+        StandbyLoadStatement.Reply<Map<Key, Object>> reply;
         try {
             reply = new StandbyLoadStatement(table).executeForClient(standby.jdbc(), position, keys);
         } catch (SQLException e) {
@@ -67,7 +73,7 @@ final class StandbyReads implements AutoCloseable {
         }
         standby.upToDate();
         keysRead.increment(keys.size());
-        return reply.rows().columns();
+        return reply.rows();
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.throughline.mapstore.direct;
 
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.DirectStatement;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class TableReads {
     /** What comes meanwhile waits, and is read together; behind a connection that hangs there is another one. */
     private static final int QUERIES_AT_ONCE = 2;
 
-    private final MapTable table;
+    private final Table table;
     private final ShardPool pool;
     private final StandbyReads standbys;
     private final int batchLimit;
@@ -36,7 +37,7 @@ final class TableReads {
     private final Semaphore queries = new Semaphore(QUERIES_AT_ONCE);
 
     /** @param batchLimit keys in one query */
-    TableReads(MapTable table, ShardPool pool, StandbyReads standbys, int batchLimit) {
+    TableReads(Table table, ShardPool pool, StandbyReads standbys, int batchLimit) {
         this.table = table;
         this.pool = pool;
         this.standbys = standbys;
@@ -158,7 +159,7 @@ final class TableReads {
     /** False where it has to be tried again. */
     private boolean read(ShardConnection connection, List<PendingRead> reads, long begun) {
         try {
-            Map<String, Object> columns = columns(
+            Map<Key, Object> columns = columns(
                     connection.jdbc(), reads.stream().map(PendingRead::key).toList());
             reads.forEach(read -> read.found(columns.get(read.key()), begun));
             return true;
@@ -174,12 +175,12 @@ final class TableReads {
         }
     }
 
-    private Map<String, Object> columns(Connection primary, List<String> keys) throws SQLException {
-        Map<String, Object> columns = new HashMap<>();
+    private Map<Key, Object> columns(Connection primary, List<Key> keys) throws SQLException {
+        Map<Key, Object> columns = new HashMap<>();
         if (keys.size() > FEW) {
             columns.putAll(standbys.read(primary, table, keys));
         }
-        List<String> others =
+        List<Key> others =
                 keys.stream().filter(key -> !columns.containsKey(key)).toList();
         if (!others.isEmpty()) {
             columns.putAll(DirectStatement.read(primary, table, others));

@@ -1,10 +1,10 @@
 package io.throughline.mapstore.direct;
 
-import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.statement.DirectReply;
-import io.throughline.mapstore.statement.DirectWrite;
+import io.throughline.mapstore.statement.InterceptedRows;
+import io.throughline.mapstore.statement.Obstacle;
+import io.throughline.mapstore.table.DirectWrite;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +22,10 @@ enum Verdict {
     AHEAD,
     /** An earlier copy may have been taken, and forgotten since. */
     FORGOTTEN,
-    /** Synchronous replication is not in force, so nothing was written. */
-    NOT_REPLICATED;
+    /** The write would not have been durable, so nothing was written. */
+    NOT_REPLICATED,
+    /** A trigger or a rule has skipped or changed it. */
+    ALTERED;
 
     /** How far this client may be off with when a copy was sent, on the shard's clock. */
     static final long MARGIN_MILLIS = 50;
@@ -37,9 +39,11 @@ enum Verdict {
             Duration maxClockSkew,
             boolean mustBeGuarded) {
         if (reply.taken()) {
-            return WRITTEN;
+            // If an earlier copy was taken, other writes may have followed it.
+            boolean takenNow = reply.notBefore() == deadline;
+            return takenNow && isAltered(write, reply) ? ALTERED : WRITTEN;
         }
-        if (mustBeGuarded && !reply.guarded()) {
+        if (mustBeGuarded && reply.obstacle() != Obstacle.NONE) {
             return NOT_REPLICATED;
         }
         if (deadline > reply.now() + maxClockSkew.toMillis()) {
@@ -49,9 +53,27 @@ enum Verdict {
             return OVERTAKEN;
         }
         if (mayBeForgotten(reply, firstSent)) {
-            return !write.kind().conditional() && overwritten(reply.attempts(), firstSent) ? WRITTEN : FORGOTTEN;
+            // A later put to a user's table may have left this one's columns as they were.
+            return !write.kind().conditional()
+                            && !write.table().config().hasUserTable()
+                            && overwritten(reply.attempts(), firstSent)
+                    ? WRITTEN
+                    : FORGOTTEN;
         }
-        return holds(write, reply.column()) ? CHANGED : CONDITION_FAILED;
+        if (!holds(write, reply.column())) {
+            return CONDITION_FAILED;
+        }
+        // In a user's table, an AFTER trigger can undo a write too.
+        boolean skipped = reply.intercepted()
+                || (write.table().config().hasUserTable() && !write.kind().conditional());
+        return skipped ? ALTERED : CHANGED;
+    }
+
+    /** The row of a user's table is expected to differ from the value. */
+    private static boolean isAltered(DirectWrite write, DirectReply reply) {
+        return write.table().config().hasUserTable()
+                ? write.value() != null && reply.column() == null
+                : reply.intercepted() && !InterceptedRows.holds(reply.column(), write.value());
     }
 
     private static boolean mayBeForgotten(DirectReply reply, long firstSent) {
@@ -80,14 +102,7 @@ enum Verdict {
         return switch (write.kind()) {
             case PUT, REMOVE -> true;
             case PUT_IF_ABSENT -> column == null;
-            case REPLACE -> column != null && same(write.expected(), column);
+            case REPLACE -> column != null && InterceptedRows.holds(column, write.expected());
         };
-    }
-
-    private static boolean same(@Nullable ColumnValue expected, Object column) {
-        return expected != null
-                && (column instanceof byte[] bytes
-                        ? Arrays.equals((byte[]) expected.column(), bytes)
-                        : expected.column().equals(column));
     }
 }

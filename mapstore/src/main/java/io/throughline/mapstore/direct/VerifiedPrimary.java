@@ -1,19 +1,17 @@
 package io.throughline.mapstore.direct;
 
-import java.io.PrintWriter;
+import io.throughline.mapstore.shard.ConnectionSource;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
  * Connections to a shard's primary, each asked first whose shard it is and what time it has. Hosts swapped in
  * throughline.yaml are noticed before a row goes astray.
  */
-final class VerifiedPrimary implements DataSource {
+final class VerifiedPrimary implements ConnectionSource {
 
     private static final String ASK =
             "SELECT shard, (extract(epoch FROM clock_timestamp()) * 1000)::bigint FROM throughline.grid";
@@ -57,45 +55,5 @@ final class VerifiedPrimary implements DataSource {
                 clock.set(row.getLong(2), asked, System.nanoTime());
             }
         }
-    }
-
-    @Override
-    public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("the role is the one of throughline.yaml");
-    }
-
-    @Override
-    public PrintWriter getLogWriter() throws SQLException {
-        return primary.getLogWriter();
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter out) throws SQLException {
-        primary.setLogWriter(out);
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        primary.setLoginTimeout(seconds);
-    }
-
-    @Override
-    public int getLoginTimeout() throws SQLException {
-        return primary.getLoginTimeout();
-    }
-
-    @Override
-    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return primary.getParentLogger();
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return primary.unwrap(type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) throws SQLException {
-        return primary.isWrapperFor(type);
     }
 }

@@ -10,35 +10,45 @@ import com.hazelcast.map.impl.operation.MapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
-import java.util.Map;
-import java.util.Set;
+import io.throughline.mapstore.hazelcast.correction.GridPartitions;
+import io.throughline.mapstore.hazelcast.correction.TransactionMap;
+import io.throughline.mapstore.hazelcast.feature.GetCounts;
+import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
+import io.throughline.mapstore.hazelcast.feature.WholeMaps;
+import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.shared.StepFields;
+import io.throughline.mapstore.hazelcast.speedup.HitOperation;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Has a member's gets of some maps be {@link HitOperation}s, and its transactions look up what isn't in memory. Thread-safe. */
+/** Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, and makes their transactions load rows. Thread-safe. */
 final class GridOperations extends MapOperationProviders {
 
-    private final Set<String> maps;
+    private final Predicate<String> maps;
     private final MapOperationProvider ours;
     private final MapOperationProvider others;
 
-    private GridOperations(Set<String> maps, Config config, GetCounts counts) {
+    private GridOperations(Predicate<String> maps, Config config, GetCounts counts, boolean directHits) {
         this.maps = maps;
-        this.ours = new Ours(counts);
+        this.ours = new Ours(counts, directHits);
         this.others = new Others(config);
     }
 
     /**
-     * And {@link GridRecordStore}s and {@link TransactionMap}s with them. To be called before the first map is used: each keeps what it
-     * finds.
+     * Also installs {@link GridPartitions} and {@link TransactionMap}. Must be called before the first map is used, because a map keeps
+     * the providers that it finds.
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
     static void putInto(
             NodeEngineImpl engine,
-            Set<String> maps,
-            Map<String, RefreshAhead> refreshed,
+            Predicate<String> maps,
+            Function<String, @Nullable RefreshAhead> refreshed,
             WholeMaps wholeMaps,
-            GetCounts counts)
+            GetCounts counts,
+            boolean directHits)
             throws ReflectiveOperationException {
         StepFields.link();
         MapService service = engine.getService(MapService.SERVICE_NAME);
@@ -47,27 +57,29 @@ final class GridOperations extends MapOperationProviders {
                 context.getClass(),
                 "operationProviders",
                 context,
-                new GridOperations(maps, engine.getConfig(), counts));
+                new GridOperations(maps, engine.getConfig(), counts, directHits));
         GridPartitions.putInto(engine, maps, refreshed, wholeMaps);
         TransactionMap.putInto(engine, maps);
     }
 
     @Override
     public MapOperationProvider getOperationProvider(String map) {
-        return maps.contains(map) ? ours : others;
+        return maps.test(map) ? ours : others;
     }
 
     private static final class Ours extends DefaultMapOperationProvider {
 
         private final GetCounts counts;
+        private final boolean directHits;
 
-        Ours(GetCounts counts) {
+        Ours(GetCounts counts, boolean directHits) {
             this.counts = counts;
+            this.directHits = directHits;
         }
 
         @Override
         public MapOperation createGetOperation(String map, Data key) {
-            return new HitOperation(map, key, counts);
+            return new HitOperation(map, key, counts, directHits);
         }
 
         /**

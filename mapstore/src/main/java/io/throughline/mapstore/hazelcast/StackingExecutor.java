@@ -15,7 +15,19 @@ import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
+import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.correction.ChangesTogether;
+import io.throughline.mapstore.hazelcast.correction.ConcurrentRetries;
+import io.throughline.mapstore.hazelcast.correction.InputCheck;
+import io.throughline.mapstore.hazelcast.correction.PutAllTogether;
+import io.throughline.mapstore.hazelcast.shared.PatchStates;
+import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.StepFields;
+import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.hazelcast.speedup.StackedStore;
 import java.lang.invoke.VarHandle;
 import java.util.HashMap;
 import java.util.List;
@@ -23,28 +35,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
- * Stands before the pool to which Hazelcast gives what a map store has to do. The way of a put to its shard begins here:
+ * Wraps the pool on which Hazelcast calls map stores, and decides which thread takes each step. A put's path to its shard begins here:
  *
  * <ol>
- *   <li>{@link #execute} gets the put's store from the partition's thread. One store or one delete, with no load before it, goes to the
- *       write lane of its shard ({@link ShardLanes#begin}), also where it is what a putAll has for the partition. All else goes to the
- *       pool, whose threads begin at step 4 and only wait in step 5; a putAll or removeAll changes its entries together there. What is
- *       under way already is not begun again.
+ *   <li>{@link #execute} gets the put's store from the partition thread. A single store or delete that needs no load goes to the write lane
+ *       of its shard ({@link ShardLanes#begin}). So does a putAll that has one entry in the partition. Everything else goes to the pool,
+ *       whose threads start at step 4 and simply wait in step 5.
  *   <li>The store waits as an object, without a thread, until the lane is about to gather a batch ({@code WaitingStores}).
- *   <li>The lane's own thread begins it ({@code StoreStack}).
- *   <li>Hazelcast's step calls {@code GridMapStore.store}, which makes a row of key and value and queues it ({@link ShardLanes#submit}).
- *   <li>There it waits for its commit ({@link ShardLanes#await}). On the lane's thread that means: {@code Lane.await} begins the next store
- *       inside this one, which does the same, and the innermost has the lane write the batch of them all.
- *   <li>{@code BatchWriter} commits the batch, or sends it again, until each row has its outcome.
- *   <li>The stores return, the innermost first. Hazelcast goes on with each put on its partition's thread: memory, backups, the answer.
- *       Those of one batch share the writes to their sockets ({@link Corks}).
+ *   <li>The lane's own thread begins the store ({@code StoreStack}).
+ *   <li>Hazelcast's step calls {@code GridMapStore.store}, which turns key and value into a row and queues it ({@link ShardLanes#submit}).
+ *   <li>The store waits for its commit ({@link ShardLanes#await}). On the lane's thread, {@code Lane.await} begins the next store inside
+ *       this one instead. The innermost store has the lane write the batch.
+ *   <li>{@code BatchWriter} commits the batch, or sends it again, until each row has an outcome.
+ *   <li>The stores return, the innermost first. Hazelcast continues each put on its partition thread: it updates memory, sends the backups
+ *       and answers. These messages share their socket writes ({@code WriteCoalescer}).
  * </ol>
  *
- * <p>A miss, also that of a put which returns the old value, is passed to {@link EarlyLoads}. Thread-safe.
+ * <p>Cache misses go to {@link EarlyLoads}. Two corrections apply here even if both speed-ups are switched off: {@link ConcurrentRetries},
+ * and the steps {@link PutAllTogether} and {@link ChangesTogether}. Thread-safe.
  */
-final class StackingExecutor extends AbstractExecutorService implements ManagedExecutorService {
+public final class StackingExecutor extends AbstractExecutorService implements ManagedExecutorService {
 
     /** Steps that call the store once, and do nothing that takes time before or after (Hazelcast 5.7.0). */
     private static final Set<Step<?>> SINGLE_STORES = Set.of(
@@ -56,23 +69,32 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
             EntryOpSteps.DELETE);
 
     private final ManagedExecutorService pool;
-    private final ShardLanes[] lanesByPartition;
-    private final Set<String> maps;
+    private final MapLanes mapLanes;
+    private final Predicate<String> maps;
     private final EarlyLoads earlyLoads;
+    private final boolean loadsEarly;
+    private final boolean stacks;
     private final VarHandle supplierOfRunner;
     private final ConcurrentRetries concurrentRetries;
     private final Map<Step<?>, IMapOpStep> stepsOfMany = new HashMap<>();
 
     private StackingExecutor(
-            ManagedExecutorService pool, ShardLanes[] lanesByPartition, Set<String> maps, EarlyLoads earlyLoads)
+            ManagedExecutorService pool,
+            MapLanes mapLanes,
+            Predicate<String> maps,
+            EarlyLoads earlyLoads,
+            PatchStates states)
             throws ReflectiveOperationException {
         this.pool = pool;
-        this.lanesByPartition = lanesByPartition;
+        this.mapLanes = mapLanes;
         this.maps = maps;
         this.earlyLoads = earlyLoads;
+        this.loadsEarly = !states.isSwitchedOff(Patch.EARLY_LOADS);
+        this.stacks = !states.isSwitchedOff(Patch.STACKED_STORES);
         this.supplierOfRunner = PrivateFields.handle(StepRunner.class, "stepSupplier", StepSupplier.class);
         StepFields.link();
-        this.concurrentRetries = new ConcurrentRetries(supplierOfRunner, lanesByPartition.length);
+        this.concurrentRetries =
+                new ConcurrentRetries(supplierOfRunner, mapLanes.byPartition().size());
         stepsOfMany.putAll(PutAllTogether.IN_PLACE_OF); // another Hazelcast without these steps shows it now
         stepsOfMany.putAll(ChangesTogether.IN_PLACE_OF);
     }
@@ -84,12 +106,16 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
      */
     @SuppressWarnings("unchecked")
     static void putInto(
-            ExecutionService pools, String name, ShardLanes[] lanesByPartition, Set<String> maps, EarlyLoads earlyLoads)
+            ExecutionService pools,
+            MapLanes mapLanes,
+            Predicate<String> maps,
+            EarlyLoads earlyLoads,
+            PatchStates states)
             throws ReflectiveOperationException {
         Object executors = PrivateFields.get(pools.getClass(), "executors", pools);
-        ManagedExecutorService pool = pools.getExecutor(name);
+        ManagedExecutorService pool = pools.getExecutor(StorePool.NAME);
         ((Map<String, ManagedExecutorService>) executors)
-                .put(name, new StackingExecutor(pool, lanesByPartition, maps, earlyLoads));
+                .put(StorePool.NAME, new StackingExecutor(pool, mapLanes, maps, earlyLoads, states));
     }
 
     @Override
@@ -113,14 +139,17 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
             replaceStep(supplier, ours);
         }
         State state = StepFields.state(supplier);
-        EarlyLoads.Miss miss = ours == null ? earlyLoads.begin(step, state, runner) : null;
+        EarlyLoads.Miss miss = loadsEarly && ours == null ? earlyLoads.begin(step, state, runner) : null;
         if (miss != null) {
             replaceStep(supplier, miss);
             miss.isInPlace();
             return false;
         }
+        if (!stacks) {
+            return true;
+        }
         boolean oneOfMany = step == PutAllOpSteps.STORE_ALL;
-        if (oneOfMany ? !isOneThatIsReadAtOnce(state.getMapEntries()) : !isSingleThatIsReadAtOnce(step, state)) {
+        if (oneOfMany ? !isOneThatIsReadAtOnce(state) : !isSingleThatIsReadAtOnce(step, state)) {
             return true;
         }
         replaceStep(supplier, new StackedStore(ours == null ? (IMapOpStep) step : ours));
@@ -128,7 +157,7 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
     }
 
     private boolean isOfOurs(StepRunner runner) {
-        return runner.offloadedOperation() instanceof MapOperation operation && maps.contains(operation.getName());
+        return runner.offloadedOperation() instanceof MapOperation operation && maps.test(operation.getName());
     }
 
     /** Here and not in the operation: a member's own putAll, or one that another member has sent on, is Hazelcast's. */
@@ -137,17 +166,19 @@ final class StackingExecutor extends AbstractExecutorService implements ManagedE
     }
 
     private static boolean isSingleThatIsReadAtOnce(Step<?> step, State state) {
-        return SINGLE_STORES.contains(step) && InputCheck.hasOwnTypes(state.getKey(), state.getNewValue());
+        return SINGLE_STORES.contains(step) && InputCheck.hasOwnTypes(state.getKey(), state.getNewValue(), state);
     }
 
     /** Of a putAll, most partitions have one entry. Several are written in parts, which takes a thread. */
-    private static boolean isOneThatIsReadAtOnce(MapEntries entries) {
-        return entries.size() == 1 && InputCheck.hasOwnTypes(entries.getKey(0), entries.getValue(0));
+    private static boolean isOneThatIsReadAtOnce(State state) {
+        MapEntries entries = state.getMapEntries();
+        return entries.size() == 1 && InputCheck.hasOwnTypes(entries.getKey(0), entries.getValue(0), state);
     }
 
     private boolean begins(StepRunner runner, boolean oneOfMany) {
         int partition = runner.getPartitionId();
-        return lanesByPartition[partition].begin(runner, partition, oneOfMany);
+        return mapLanes.of(((MapOperation) runner.offloadedOperation()).getName(), partition)
+                .begin(runner, partition, oneOfMany);
     }
 
     @Override

@@ -1,8 +1,9 @@
 /**
- * What corrects Hazelcast 5.7.0 from the inside: the one address when another version comes. {@link
- * io.throughline.mapstore.hazelcast.StoreThreads}, {@link io.throughline.mapstore.hazelcast.JoinCheck} and {@link
- * io.throughline.mapstore.hazelcast.PatientNode} put it into a member, and leave one as it is that is built otherwise. Another
- * version's sources are to be read for what each class here says of them; docs/stock-member.md lists what happens without.
+ * Everything that uses Hazelcast's internals. {@link io.throughline.mapstore.config.Patch} lists the changes that Throughline makes to
+ * Hazelcast 5.7.0, and the subpackages {@code correction}, {@code speedup} and {@code feature} implement them. The classes of this package
+ * install them, starting at {@link io.throughline.mapstore.hazelcast.Patches}.
+ *
+ * <p>Before supporting another version of Hazelcast, check what each class says about Hazelcast against that version's source.
  */
 @NullMarked
 package io.throughline.mapstore.hazelcast;

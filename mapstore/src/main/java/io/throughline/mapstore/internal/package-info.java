@@ -1,4 +1,7 @@
-/** What Throughline's own modules share and applications leave alone: it may change with any version. */
+/**
+ * Values that Throughline's modules share. They depend on nothing but the configuration. Applications must not use them, because they
+ * may change with any version.
+ */
 @NullMarked
 package io.throughline.mapstore.internal;
 

@@ -2,7 +2,7 @@ package io.throughline.mapstore.row;
 
 import io.throughline.mapstore.ErrorCode;
 
-/** What the codecs refuse in the same words. */
+/** The refusals that all value types share. */
 final class ValueLimit {
 
     private ValueLimit() {}
@@ -10,7 +10,8 @@ final class ValueLimit {
     static InvalidRowException wrongType(Object value, String expected) {
         return new InvalidRowException(
                 ErrorCode.VALUE_TYPE,
-                "the value is a " + value.getClass().getTypeName() + ", and this map's values are " + expected);
+                "the value is a " + value.getClass().getTypeName() + ", and this map's values are " + expected
+                        + ". A map with value-format: any takes every type");
     }
 
     static int textBytes(String text, int maxBytes) throws InvalidRowException {

@@ -1,4 +1,4 @@
-/** What a key and a value must be to become a row, and how a value becomes a column and comes back. */
+/** The types of keys and values: what they must be to become a row, and how they are bound, read, printed and parsed. */
 @NullMarked
 package io.throughline.mapstore.row;
 

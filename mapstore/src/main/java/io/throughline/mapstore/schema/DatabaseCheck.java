@@ -16,7 +16,7 @@ final class DatabaseCheck {
     private static final Logger log = LoggerFactory.getLogger(DatabaseCheck.class);
 
     private static final String STATE = """
-            SELECT current_user, rolsuper, pg_has_role('pg_read_all_stats', 'USAGE'), current_setting('server_encoding')
+            SELECT current_user, rolsuper, current_setting('server_encoding')
             FROM pg_roles
             WHERE rolname = current_user
             """;
@@ -39,18 +39,14 @@ final class DatabaseCheck {
                 ResultSet row = statement.executeQuery(STATE)) {
             row.next();
             String role = row.getString(1);
-            if (!row.getString(4).equals("UTF8")) {
+            if (!row.getString(3).equals("UTF8")) {
                 reasons.add(
-                        "its database has encoding " + row.getString(4)
-                                + "; expected UTF8, as a key or a text may hold any character. Make it anew with ENCODING 'UTF8'");
+                        "its database has encoding " + row.getString(3)
+                                + "; expected UTF8, as a key or a text may hold any character. Give the grid a database with ENCODING 'UTF8'");
             }
             if (row.getBoolean(2)) {
                 remark.accept("role " + role + " is a superuser; members need to read and write rows, nothing else."
                         + " Run as another one: ALTER ROLE \"" + role + "\" NOSUPERUSER");
-            }
-            if (!row.getBoolean(3)) {
-                remark.accept("role " + role + " can't see whether standbys keep up, so health will not tell. Run as a"
-                        + " superuser: GRANT pg_read_all_stats TO \"" + role + "\"");
             }
         }
         return reasons;

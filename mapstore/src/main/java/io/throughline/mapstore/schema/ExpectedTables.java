@@ -1,6 +1,9 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.table.EntriesTable;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +16,27 @@ final class ExpectedTables {
 
     private ExpectedTables() {}
 
-    static List<TableCheck> ofGrid() {
+    /** A grid that uses neither the format any nor a user's table still starts on shards that lack the tables for those. */
+    static List<TableCheck> ofGrid(GridConfig config) {
+        List<TableCheck> tables = new ArrayList<>(ofEveryGrid());
+        if (config.hasSerializedMaps()) {
+            tables.add(new TableCheck(
+                    GridTables.SCHEMA,
+                    "compact_schema",
+                    columns("id", "bigint", "type_name", "text", "field_names", "text[]", "field_kinds", "text[]"),
+                    List.of("SELECT", "INSERT", "UPDATE")));
+        }
+        if (!config.shardsOfUserTables().isEmpty()) {
+            tables.add(new TableCheck(
+                    GridTables.SCHEMA,
+                    "row_guard",
+                    columns("table_name", "text", "key", "text", "admitted", "bigint[]"),
+                    READ_AND_WRITE));
+        }
+        return tables;
+    }
+
+    private static List<TableCheck> ofEveryGrid() {
         return List.of(
                 new TableCheck(
                         GridTables.SCHEMA,
@@ -44,17 +67,7 @@ final class ExpectedTables {
     }
 
     static TableCheck of(GridMapConfig map) {
-        return new TableCheck(
-                map.schema(),
-                "entries",
-                columns(
-                        "key", "text",
-                        "partition", "smallint",
-                        "value", map.valueFormat().columnType(),
-                        "not_before", "bigint",
-                        "attempts", "bigint[]",
-                        "written_at", "timestamp with time zone"),
-                READ_AND_WRITE);
+        return new TableCheck(map.schema(), "entries", new EntriesTable(map).columns(), READ_AND_WRITE);
     }
 
     private static Map<String, String> columns(String... namesAndTypes) {

@@ -32,11 +32,11 @@ final class ForeignSchemas {
             reasons.add("schema throughline holds tables that Throughline didn't make (" + grid
                     + "). Give the grid a database of its own (database.name in " + config.file() + ")");
         }
-        for (GridMapConfig map : config.maps()) {
+        for (GridMapConfig map : config.createdTables()) {
             String tables = foreignTables(connection, map.schema());
             if (!tables.isEmpty()) {
                 reasons.add("schema " + map.schema() + " holds tables that Throughline didn't make (" + tables
-                        + "). Give maps." + map.name() + " another schema in " + config.file());
+                        + "). Give " + map.setting() + " another schema in " + config.file());
             }
         }
         return reasons;

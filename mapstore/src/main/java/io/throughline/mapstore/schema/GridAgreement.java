@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.routing.ShardMap;
+import io.throughline.mapstore.routing.ShardMapRow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

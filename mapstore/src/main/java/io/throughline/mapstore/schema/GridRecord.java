@@ -1,5 +1,6 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.routing.ShardMapRow;
 import java.util.List;
 import java.util.Optional;
 

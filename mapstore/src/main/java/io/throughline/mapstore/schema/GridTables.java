@@ -2,6 +2,7 @@ package io.throughline.mapstore.schema;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.ShardMap;
 import java.sql.Array;
 import java.sql.Connection;
@@ -9,13 +10,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The statements on {@code throughline.grid} and {@code throughline.shard_map}. */
+/** Reads and writes what a shard knows about its grid: {@code throughline.grid} and {@code throughline.shard_map}. */
 final class GridTables {
 
     static final String SCHEMA = "throughline";
@@ -28,9 +27,6 @@ final class GridTables {
             """;
 
     private static final String READ_IDENTITY = "SELECT grid_id, shard, made_at IS NOT NULL FROM throughline.grid";
-
-    private static final String READ_SHARD_MAP =
-            "SELECT shard, partition_count, partitions FROM throughline.shard_map ORDER BY shard COLLATE \"C\"";
 
     // Both tables or neither. The index on grid lets one row in: whoever comes second waits for the first to commit,
     // and
@@ -57,7 +53,7 @@ final class GridTables {
                     return GridRecord.NONE;
                 }
             }
-            return new GridRecord(identity(statement), shardMap(statement));
+            return new GridRecord(identity(statement), Routes.readRows(connection));
         }
     }
 
@@ -68,20 +64,6 @@ final class GridTables {
                             new ShardIdentity(rows.getObject(1, UUID.class), rows.getString(2), rows.getBoolean(3)))
                     : Optional.empty();
         }
-    }
-
-    private static List<ShardMapRow> shardMap(Statement statement) throws SQLException {
-        List<ShardMapRow> shardMap = new ArrayList<>();
-        try (ResultSet rows = statement.executeQuery(READ_SHARD_MAP)) {
-            while (rows.next()) {
-                Array partitions = rows.getArray(3);
-                List<Integer> numbers = Arrays.stream((Short[]) partitions.getArray())
-                        .map(Short::intValue)
-                        .toList();
-                shardMap.add(new ShardMapRow(rows.getString(1), rows.getInt(2), numbers));
-            }
-        }
-        return shardMap;
     }
 
     /** @return false if the shard had an identity already; then nothing is changed */

@@ -6,6 +6,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.shard.ShardConnections;
+import io.throughline.mapstore.shard.ShardProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,11 +24,9 @@ public final class SchemaCheck {
     private static final Logger log = LoggerFactory.getLogger(SchemaCheck.class);
 
     private final GridConfig config;
-    private final InstantSource clock;
 
-    private SchemaCheck(GridConfig config, InstantSource clock) {
+    private SchemaCheck(GridConfig config) {
         this.config = config;
-        this.clock = clock;
     }
 
     /**
@@ -37,7 +36,7 @@ public final class SchemaCheck {
      *     table and the way out
      */
     public static CheckedGrid verify(GridConfig config) {
-        return new SchemaCheck(config, InstantSource.system()).run();
+        return new SchemaCheck(config).run();
     }
 
     /**
@@ -47,32 +46,52 @@ public final class SchemaCheck {
      * @throws io.throughline.mapstore.StartRefusedException if none does, or if it says something else than the file
      */
     public static ShardMap shardMapOfAnyShard(GridConfig config) {
-        return new SchemaCheck(config, InstantSource.system()).runOnAny();
+        return new SchemaCheck(config).runOnAny();
     }
 
     private ShardMap runOnAny() {
         for (ShardConfig shard : config.shards()) {
-            try (ShardSessions session = connector(Duration.ZERO).open(List.of(shard))) {
-                return agreed(session).shardMap();
+            Refusals wrongFormats = new Refusals();
+            ShardMap shardMap;
+            try (ShardSessions session = connector(config, Duration.ZERO).open(List.of(shard))) {
+                shardMap = agreed(session).shardMap();
+                session.on(shard.name(), "looking at the schema", this::formats)
+                        .forEach(reason -> wrongFormats.add(shard.name() + ": " + reason));
             } catch (StartRefusedException unreachable) {
                 log.warn("{}", unreachable.getMessage());
+                continue;
             }
+            wrongFormats.throwIfAny();
+            return shardMap;
         }
         return run().shardMap();
     }
 
-    private StartConnector connector(Duration patience) {
+    /** PostgreSQL accepts an integer for a bigint and the reverse, but the two widths belong to different partitions and shards. */
+    private List<String> formats(Connection connection) throws SQLException {
+        List<String> reasons = new ArrayList<>();
+        for (GridMapConfig map : config.createdTables()) {
+            ExpectedTables.of(map).onFormats(connection, config).ifPresent(reasons::add);
+        }
+        reasons.addAll(StrandedRows.on(connection, config).refusals());
+        return reasons;
+    }
+
+    static StartConnector connector(GridConfig config, Duration patience) {
         ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "throughline start");
-        return new StartConnector(connections, config.file(), "database", clock, patience);
+        return new StartConnector(connections, config.file(), "database", InstantSource.system(), patience);
     }
 
     private CheckedGrid run() {
         try (ShardSessions sessions =
-                connector(config.connections().startTimeout()).open(config.shards())) {
+                connector(config, config.connections().startTimeout()).open(config.shards())) {
             refuse(sessions, this::gridTables);
             CheckedGrid grid = agreed(sessions);
             refuse(sessions, this::mapTables);
+            // The member starts nevertheless: it serves reads and other maps, and each write checks for itself.
+            sessions.onEach("looking at its replication", connection -> ShardProbe.faults(connection, config))
+                    .forEach((shard, faults) -> faults.forEach(fault -> log.warn("{}: {}", shard, fault.text())));
             return grid;
         }
     }
@@ -92,7 +111,7 @@ public final class SchemaCheck {
 
     private List<String> gridTables(String shard, Connection connection) throws SQLException {
         List<String> reasons = new ArrayList<>(DatabaseCheck.logging(shard).on(connection));
-        for (TableCheck table : ExpectedTables.ofGrid()) {
+        for (TableCheck table : ExpectedTables.ofGrid(config)) {
             reasons.addAll(table.on(connection, config));
         }
         return reasons;
@@ -105,21 +124,28 @@ public final class SchemaCheck {
     }
 
     /** What is wrong with the tables of one shard, or that they are missing. */
-    static List<String> tables(Connection connection, GridConfig config) throws SQLException {
+    static List<String> tables(String shard, Connection connection, GridConfig config) throws SQLException {
         List<String> reasons = new ArrayList<>();
         for (TableCheck table : Stream.concat(
-                        ExpectedTables.ofGrid().stream(), config.maps().stream().map(ExpectedTables::of))
+                        ExpectedTables.ofGrid(config).stream(),
+                        config.createdTables().stream().map(ExpectedTables::of))
                 .toList()) {
             reasons.addAll(table.on(connection, config));
         }
+        reasons.addAll(StrandedRows.on(connection, config).refusals());
+        reasons.addAll(UserTables.on(connection, config, UserTables.of(shard, config.maps()))
+                .refusals(config));
         return reasons;
     }
 
     private List<String> mapTables(String shard, Connection connection) throws SQLException {
         List<String> reasons = new ArrayList<>();
-        for (GridMapConfig map : config.maps()) {
+        for (GridMapConfig map : config.createdTables()) {
             reasons.addAll(ExpectedTables.of(map).on(connection, config));
         }
+        StrandedRows stranded = StrandedRows.on(connection, config);
+        stranded.warnings().forEach(warning -> log.warn("{}: {}", shard, warning));
+        reasons.addAll(stranded.refusals());
         return reasons;
     }
 }

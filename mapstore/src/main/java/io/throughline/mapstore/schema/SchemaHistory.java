@@ -1,15 +1,26 @@
 package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.table.Table;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationInfo;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,14 +33,20 @@ final class SchemaHistory {
     private static final Logger log = LoggerFactory.getLogger(SchemaHistory.class);
     static final String TABLE = "flyway_schema_history";
 
+    private static final String EXPIRY_SCRIPT = "expiry/column.sql";
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
     private static final String FIND = "SELECT FROM pg_namespace WHERE nspname = ?";
 
     private final String shard;
     private final DataSource owner;
     private final String ownerRole;
     private final String memberRole;
+    private final @Nullable Consumer<String> dryRun;
 
-    SchemaHistory(String shard, DataSource owner, String ownerRole, String memberRole) {
+    /** @param dryRun takes the SQL instead of the shard, if it is given */
+    SchemaHistory(
+            String shard, DataSource owner, String ownerRole, String memberRole, @Nullable Consumer<String> dryRun) {
+        this.dryRun = dryRun;
         this.shard = shard;
         this.owner = owner;
         this.ownerRole = ownerRole;
@@ -38,16 +55,61 @@ final class SchemaHistory {
 
     /** The schema with the grid's own tables. */
     void migrateGrid() {
-        migrate(GridTables.SCHEMA, "shard", "text");
+        migrate(GridTables.SCHEMA, "shard", Map.of());
     }
 
     /** A map's schema. */
-    void migrateMap(String schema, String valueType) {
-        migrate(schema, "map", valueType);
+    void migrateMap(Table table) {
+        migrate(
+                table.config().schema(),
+                "map",
+                Map.of(
+                        "shared",
+                        String.valueOf(table.config().sharesTable()),
+                        "key_type",
+                        table.keyType().column().sqlName(),
+                        "value_type",
+                        table.valueType().column().sqlName(),
+                        "declared_value_type",
+                        table.valueType().declaredType()));
+        if (table.config().rowsExpire()) {
+            addExpiryColumn(table.config().schema());
+        }
     }
 
-    private void migrate(String schema, String folder, String valueType) {
+    /** This is no Flyway callback, because Flyway refuses one that it finds twice, as it does when two jars contain this library. */
+    private void addExpiryColumn(String schema) {
+        try (Connection connection = owner.getConnection()) {
+            run(connection, script(EXPIRY_SCRIPT, Map.of("schema", schema)));
+        } catch (SQLException e) {
+            throw refused(schema, SqlReason.of(e), e);
+        }
+    }
+
+    private void run(Connection connection, String sql) throws SQLException {
+        if (dryRun == null) {
+            Queries.execute(connection, sql);
+        } else {
+            dryRun.accept(sql);
+        }
+    }
+
+    static String script(String name, Map<String, String> placeholders) {
+        try (InputStream script =
+                Objects.requireNonNull(SchemaHistory.class.getResourceAsStream("/io/throughline/sql/" + name))) {
+            return PLACEHOLDER
+                    .matcher(new String(script.readAllBytes(), StandardCharsets.UTF_8))
+                    .replaceAll(found ->
+                            Matcher.quoteReplacement(placeholders.getOrDefault(found.group(1), found.group())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void migrate(String schema, String folder, Map<String, String> columnTypes) {
         makeIfMissing(schema);
+        Map<String, String> placeholders = new HashMap<>(columnTypes);
+        placeholders.putAll(Map.of("schema", schema, "member_role", quoted(memberRole)));
         Flyway flyway = Flyway.configure(SchemaHistory.class.getClassLoader())
                 .dataSource(owner)
                 .connectRetries(3)
@@ -56,12 +118,18 @@ final class SchemaHistory {
                 .failOnMissingLocations(true)
                 .defaultSchema(schema)
                 .table(TABLE)
-                .placeholders(Map.of("schema", schema, "member_role", quoted(memberRole), "value_type", valueType))
+                .placeholders(placeholders)
                 .cleanDisabled(true)
                 .validateMigrationNaming(true)
                 .loggers("slf4j")
                 .load();
         try {
+            if (dryRun != null) {
+                for (MigrationInfo pending : flyway.info().pending()) {
+                    dryRun.accept(script(folder + "/" + pending.getScript(), placeholders));
+                }
+                return;
+            }
             int ran = flyway.migrate().migrationsExecuted;
             if (ran > 0) {
                 log.info("{}: schema {} brought up to date by {} migrations", shard, schema, ran);
@@ -77,12 +145,11 @@ final class SchemaHistory {
      */
     private void makeIfMissing(String schema) {
         try (Connection connection = owner.getConnection();
-                PreparedStatement find = connection.prepareStatement(FIND);
-                Statement make = connection.createStatement()) {
+                PreparedStatement find = connection.prepareStatement(FIND)) {
             find.setString(1, schema);
             try (ResultSet found = find.executeQuery()) {
                 if (!found.next()) {
-                    make.execute("CREATE SCHEMA \"" + quoted(schema) + "\"");
+                    run(connection, "CREATE SCHEMA \"" + quoted(schema) + "\";");
                 }
             }
         } catch (SQLException e) {
@@ -91,11 +158,22 @@ final class SchemaHistory {
     }
 
     private StartRefusedException refused(String schema, String reason, Exception cause) {
+        String wayOut = metLock(cause)
+                ? "Another session, such as pg_dump, has locked a table there; start again when it has ended"
+                : "That role must own the database, and role " + memberRole + " must exist";
         return new StartRefusedException(
                 "Throughline may not start here:\n  " + shard + ": schema " + schema
-                        + " can't be brought up to date as role " + ownerRole + ": " + reason
-                        + ". That role must own the database, and role " + memberRole + " must exist",
+                        + " can't be brought up to date as role " + ownerRole + ": " + reason + ". " + wayOut,
                 cause);
+    }
+
+    private static boolean metLock(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql && "55P03".equals(sql.getSQLState())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     // The placeholder stands between double quotes.

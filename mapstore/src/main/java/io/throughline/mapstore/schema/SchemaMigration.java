@@ -8,12 +8,18 @@ import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.shard.ShardConnections;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +42,11 @@ public final class SchemaMigration {
     private final GridConfig config;
     private final ShardConnections connections;
     private final InstantSource clock;
+    private final @Nullable Consumer<String> dryRun;
 
-    private SchemaMigration(GridConfig config, MigrationConfig migration, InstantSource clock) {
+    private SchemaMigration(
+            GridConfig config, MigrationConfig migration, InstantSource clock, @Nullable Consumer<String> dryRun) {
+        this.dryRun = dryRun;
         this.config = config;
         this.clock = clock;
         ConnectionsConfig limits = config.connections();
@@ -67,27 +76,81 @@ public final class SchemaMigration {
      *     or can't be reached or changed
      */
     public static void migrate(GridConfig config, MigrationConfig migration) {
-        new SchemaMigration(config, migration, InstantSource.system()).run();
+        new SchemaMigration(config, migration, InstantSource.system(), null).run();
+    }
+
+    /** Returns the SQL that {@link #migrate(GridConfig, MigrationConfig)} would run on each shard, and changes nothing. */
+    public static String dryRun(GridConfig config, MigrationConfig migration) {
+        List<String> scripts = new ArrayList<>();
+        new SchemaMigration(config, migration, InstantSource.system(), scripts::add).run();
+        return String.join("\n", scripts);
+    }
+
+    /** Removes the triggers of the change feed from every shard. The next migration creates those that the configuration asks for. */
+    public static void removeTriggers(GridConfig config, MigrationConfig migration) {
+        try (ShardSessions sessions = new SchemaMigration(config, migration, InstantSource.system(), null).open()) {
+            for (String shard : config.shardNames()) {
+                sessions.on(shard, "removing the triggers", connection -> {
+                    new FeedTriggers(config, shard, null).remove(connection);
+                    return true;
+                });
+            }
+        }
+    }
+
+    private ShardSessions open() {
+        return new StartConnector(
+                        connections,
+                        config.file(),
+                        "migration",
+                        clock,
+                        config.connections().startTimeout())
+                .open(config.shards());
     }
 
     private void run() {
         String decider = GridAgreement.decider(config);
-        StartConnector connector = new StartConnector(
-                connections,
-                config.file(),
-                "migration",
-                clock,
-                config.connections().startTimeout());
-        try (ShardSessions sessions = connector.open(config.shards())) {
+        try (ShardSessions sessions = open()) {
             sessions.on(decider, "waiting for other migrations", connection -> {
                 MigrationLock.take(connection, decider, clock);
                 return true;
             });
             refuseOtherGrids(sessions);
-            refuseForeignSchemas(sessions);
-            config.shards().forEach(this::migrateSchemas);
-            makeGrid(sessions, decider);
+            refuseUnfitSchemas(sessions);
+            if (dryRun == null) {
+                config.shards().forEach(this::migrateSchemas);
+                makeGrid(sessions, decider);
+                Refusals refusals = new Refusals();
+                config.shardNames()
+                        .forEach(shard ->
+                                createTriggers(sessions, shard).forEach(reason -> refusals.add(shard + ": " + reason)));
+                refusals.throwIfAny();
+            } else {
+                config.shards().forEach(shard -> describe(sessions, shard, dryRun));
+            }
         }
+    }
+
+    private void describe(ShardSessions sessions, ShardConfig shard, Consumer<String> script) {
+        script.accept("-- On " + shard.name() + ":");
+        migrateSchemas(shard);
+        script.accept(
+                "-- Flyway also records these scripts in each schema, and a new grid gets its rows in throughline.grid and"
+                        + " throughline.shard_map.");
+        UserTables.Found tables = sessions.on(
+                shard.name(),
+                "looking at your tables",
+                connection -> UserTables.on(connection, config, UserTables.of(shard.name(), config.maps())));
+        Stream.concat(tables.refusals(config).stream(), createTriggers(sessions, shard.name()).stream())
+                .distinct()
+                .forEach(reason -> script.accept("-- Members will not start yet. " + reason.replaceAll("\\R", " ")));
+    }
+
+    private List<String> createTriggers(ShardSessions sessions, String shard) {
+        return sessions.on(
+                shard,
+                "creating the triggers of outside-writes: seen-at-once",
+                new FeedTriggers(config, shard, dryRun)::create);
     }
 
     private void refuseOtherGrids(ShardSessions sessions) {
@@ -100,10 +163,13 @@ public final class SchemaMigration {
         return sessions.onEach("reading throughline.grid", GridTables::read);
     }
 
-    private void refuseForeignSchemas(ShardSessions sessions) {
+    private void refuseUnfitSchemas(ShardSessions sessions) {
         Refusals refusals = new Refusals();
         ForeignSchemas foreign = new ForeignSchemas(config);
         sessions.onEach("looking at the schemas", foreign::on)
+                .forEach((shard, reasons) -> reasons.forEach(reason -> refusals.add(shard + ": " + reason)));
+        refusals.throwIfAny();
+        sessions.onEach("looking for running members", new EntryTtlSwitch(config)::on)
                 .forEach((shard, reasons) -> reasons.forEach(reason -> refusals.add(shard + ": " + reason)));
         refusals.throwIfAny();
     }
@@ -129,14 +195,19 @@ public final class SchemaMigration {
                 shard.name(),
                 owner,
                 connections.credentials().user(),
-                config.database().credentials().user());
+                config.database().credentials().user(),
+                dryRun);
         history.migrateGrid();
-        for (GridMapConfig map : config.maps()) {
-            history.migrateMap(map.schema(), map.valueFormat().columnType());
+        for (GridMapConfig map : config.createdTables()) {
+            history.migrateMap(Table.of(map));
         }
     }
 
     private void makeGrid(ShardSessions sessions, String decider) {
+        GridRecord decision = sessions.on(decider, "reading throughline.grid", GridTables::read);
+        if (decision.identity().filter(ShardIdentity::everyShardMade).isPresent()) {
+            return; // refuseOtherGrids has compared the other shards with it
+        }
         ShardMap initial = ShardMap.initial(config.partitions(), config.shardNames());
         write(sessions, decider, UUID.randomUUID(), initial);
         CheckedGrid decided =

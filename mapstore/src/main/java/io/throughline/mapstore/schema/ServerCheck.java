@@ -1,25 +1,26 @@
 package io.throughline.mapstore.schema;
 
-import io.throughline.mapstore.ShardHealth;
+import static java.util.stream.Collectors.joining;
+
 import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
-import io.throughline.mapstore.internal.Inspection;
+import io.throughline.mapstore.internal.ServerFindings;
+import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
-import io.throughline.mapstore.shard.ShardProbe;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Looks at every server of every shard, with the grid's own roles, for what keeps a member from starting or breaks a promise.
@@ -27,11 +28,9 @@ import java.util.Map;
  */
 public final class ServerCheck {
 
-    private static final int OLDEST_VERSION = 15;
+    static final int OLDEST_VERSION = 15;
 
-    private static final String SERVER = """
-            SELECT pg_is_in_recovery(), current_setting('server_version_num')::int / 10000,
-                   current_setting('synchronous_standby_names') = '', pg_has_role('pg_read_all_stats', 'usage')""";
+    private static final Set<String> WARNINGS = Set.of("standby", "quorum");
 
     private static final String MAY_MAKE_SCHEMAS = """
             SELECT FROM pg_roles WHERE rolname = ? AND has_database_privilege(oid, current_database(), 'CREATE')""";
@@ -46,17 +45,28 @@ public final class ServerCheck {
         this.thorough = thorough;
     }
 
-    /** @return what is wrong, each with shard, server and the way out */
+    /** What keeps a member from starting or from taking safe writes, each with shard, server and the way out. */
     public static List<String> faults(GridConfig config) {
+        return brief(config, false);
+    }
+
+    /** What is wrong with the standbys and the quorum although writes are safe, in the same form. */
+    public static List<String> warnings(GridConfig config) {
+        return brief(config, true);
+    }
+
+    private static List<String> brief(GridConfig config, boolean warnings) {
         ServerCheck check = new ServerCheck(config, false);
         config.shards().forEach(check::inspect);
         return check.findings.stream()
-                .map(fault -> fault.subject() + ": " + fault.text())
+                .filter(finding -> finding.level() != Level.FINE)
+                .filter(finding -> WARNINGS.contains(finding.check()) == warnings)
+                .map(finding -> finding.subject() + ": " + finding.text())
                 .toList();
     }
 
     /** The same, and what a member starts with nevertheless: clocks, disks, tables, settings that cost speed. */
-    public static Inspection.Servers inspect(GridConfig config) {
+    public static ServerFindings inspect(GridConfig config) {
         List<ServerCheck> checks = config.shards().parallelStream()
                 .map(shard -> {
                     ServerCheck check = new ServerCheck(config, true);
@@ -66,7 +76,7 @@ public final class ServerCheck {
                 .toList();
         Map<String, Long> clocks = new LinkedHashMap<>();
         checks.forEach(check -> clocks.putAll(check.clocks));
-        return new Inspection.Servers(
+        return new ServerFindings(
                 checks.stream().flatMap(check -> check.findings.stream()).toList(), clocks);
     }
 
@@ -74,42 +84,48 @@ public final class ServerCheck {
         findings.add(new Finding(Level.BREAKS_PROMISE, subject, check, text));
     }
 
-    static String severalPrimaries(List<String> hosts) {
-        return String.join(" and ", hosts) + " are primaries, each for itself. ";
+    static String tooOld(int version) {
+        return "is PostgreSQL " + version + "; upgrade it to " + OLDEST_VERSION + " or newer";
     }
 
-    private static String copyOf(String primary) {
-        String host = primary.substring(0, primary.lastIndexOf(':'));
-        return "make it a standby, as the system's user postgres: pg_basebackup -h " + host + " -p "
-                + primary.substring(host.length() + 1) + " -U replicator -R -D FOLDER";
+    static String severalPrimaries(List<?> hosts) {
+        return hosts.stream().map(Object::toString).collect(joining(" and ")) + " are primaries, each for itself. ";
     }
 
     private void inspect(ShardConfig shard) {
-        List<String> primaries = new ArrayList<>();
+        List<HostAndPort> primaries = new ArrayList<>();
+        int first = findings.size();
+        ShardReplication replication = new ShardReplication(config, shard);
         for (HostAndPort host : shard.hosts()) {
             String where = shard.name() + ", " + host;
             try (Connection connection =
                     as(config.database().credentials()).host(host).getConnection()) {
-                boolean primary = inspect(where, connection);
+                boolean primary = !Queries.holds(connection, "SELECT pg_is_in_recovery()");
                 if (primary) {
-                    primaries.add(host.toString());
-                    lookAtPrimary(shard.name(), where, host, connection);
+                    primaries.add(host);
                 }
-                if (thorough) {
-                    clocks.put(where, ServerClock.aheadMillis(connection));
-                    new ServerSettings(config, where, findings).check(connection, primary);
-                    new ServerDisk(where, findings).check(connection);
-                }
+                look(where, "replication", Level.BREAKS_PROMISE, () -> replication.read(host, connection, primary));
+                lookAtServer(shard.name(), where, host, connection, primary);
             } catch (SQLException e) {
                 fault(where, "answer", closed(config.database().credentials().user(), "database", e));
             }
         }
+        findings.addAll(first, replication.findings());
         if (primaries.size() > 1) {
-            fault(
-                    shard.name(),
-                    "primary",
-                    severalPrimaries(primaries) + "Keep one; stop each other, empty its data folder, and "
-                            + copyOf(primaries.get(0)));
+            fault(shard.name(), "primary", severalPrimaries(primaries) + "Keep one. " + replication.recipe(primaries));
+        }
+    }
+
+    private interface Look {
+        void run() throws SQLException;
+    }
+
+    /** A provider may have removed a function or hidden a view. That spoils one check, and the others go on. */
+    private void look(String where, String check, Level ifItFails, Look look) {
+        try {
+            look.run();
+        } catch (SQLException e) {
+            findings.add(new Finding(ifItFails, where, check, "not looked at: " + SqlReason.of(e)));
         }
     }
 
@@ -117,70 +133,52 @@ public final class ServerCheck {
         return new ShardConnections(config.database().name(), role, config.connections(), "throughline init");
     }
 
-    /** @return whether it is a primary */
-    private boolean inspect(String where, Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SERVER)) {
-            row.next();
-            boolean standby = row.getBoolean(1);
-            if (row.getInt(2) < OLDEST_VERSION) {
-                fault(
-                        where,
-                        "version",
-                        "is PostgreSQL " + row.getInt(2) + "; upgrade it to " + OLDEST_VERSION + " or newer");
+    private void lookAtServer(String shard, String where, HostAndPort host, Connection connection, boolean primary)
+            throws SQLException {
+        int version = connection.getMetaData().getDatabaseMajorVersion();
+        if (version < OLDEST_VERSION) {
+            fault(where, "version", tooOld(version));
+        }
+        DiskSettings.faults(connection, config.durability()).forEach(reason -> fault(where, "durability", reason));
+        if (primary) {
+            look(where, "rights", Level.BREAKS_PROMISE, () -> lookAtPrimary(shard, where, host, connection));
+        }
+        if (thorough) {
+            clocks.put(where, ServerClock.aheadMillis(connection));
+            look(
+                    where,
+                    "settings",
+                    Level.FINE,
+                    () -> new ServerSettings(config, where, findings).check(connection, primary));
+            if (config.durability() != Durability.PROVIDER) {
+                look(where, "disk", Level.FINE, () -> new ServerDisk(where, findings).check(connection));
             }
-            if (standby && row.getBoolean(3)) {
-                fault(
-                        where,
-                        "replication",
-                        "its synchronous_standby_names is empty: once promoted it would commit alone. Set it as on the"
-                                + " primary, by ALTER SYSTEM; under Patroni in postgresql.base.conf, to '*'");
-            }
-            Durability.faults(connection).forEach(reason -> fault(where, "durability", reason));
-            return !standby;
         }
     }
 
     private void lookAtPrimary(String shard, String where, HostAndPort host, Connection connection)
             throws SQLException {
-        ShardHealth health = ShardProbe.of(shard, connection);
-        if (!health.writable()) {
-            fault(where, "replication", health.reason() + ". " + wayOut(host, health));
-        } else if (thorough) {
-            findings.add(new Finding(
-                    Level.FINE,
-                    where,
-                    "replication",
-                    "a commit waits for the disk of a standby, of " + health.synchronousStandbys()
-                            + " that are connected"));
-        }
-        // Who can't see the replication has heard of it above.
         new DatabaseCheck(remark -> {
-                    if (thorough && !remark.contains("pg_read_all_stats")) {
+                    if (thorough) {
                         fault(where, "rights", remark);
                     }
                 })
                 .on(connection)
                 .forEach(reason -> fault(where, "rights", reason));
         if (thorough) {
-            for (String reason : SchemaCheck.tables(connection, config)) {
+            for (String reason : SchemaCheck.tables(shard, connection, config)) {
                 fault(where, "tables", reason);
             }
+        } else {
+            // The grid's own tables may be missing, because the first member creates them.
+            UserTables.on(connection, config, UserTables.of(shard, config.maps()))
+                    .refusals(config)
+                    .forEach(reason -> fault(where, "tables", reason));
         }
         MigrationConfig migration = config.migration();
         if (migration != null) {
             lookAtOwner(where, host, migration.credentials(), connection);
         }
-    }
-
-    private static String wayOut(HostAndPort host, ShardHealth health) {
-        if (health.reason().contains("GRANT")) {
-            return "A superuser may";
-        }
-        return health.streamingStandbys() == 0
-                ? "No standby follows it: on another machine, with PostgreSQL stopped and an empty data folder, "
-                        + copyOf(host.toString())
-                : "A superuser sets it; under Patroni it is synchronous_mode: quorum";
     }
 
     private void lookAtOwner(String where, HostAndPort host, Credentials owner, Connection connection)
@@ -192,8 +190,8 @@ public final class ServerCheck {
                         where,
                         "rights",
                         "role " + owner.user() + " may not make schemas in database "
-                                + config.database().name() + ": ALTER DATABASE \""
-                                + config.database().name() + "\" OWNER TO \"" + owner.user() + "\"");
+                                + config.database().name() + ": GRANT CREATE ON DATABASE \""
+                                + config.database().name() + "\" TO \"" + owner.user() + "\"");
             }
         }
         try (Connection login = as(owner).host(host).getConnection()) {
@@ -209,11 +207,13 @@ public final class ServerCheck {
             case "28P01" ->
                 "has no role " + role
                         + " yet, or one with another password. A role that is there keeps its own: put it into the"
-                        + " file that " + section + ".password-file in " + config.file() + " names";
+                        + " file that " + section + ".password-file in " + config.file()
+                        + " names, or give the role the password in that file by ALTER ROLE";
             case "28000" ->
                 "doesn't let " + role + " in: " + SqlReason.of(e) + ". Its pg_hba.conf needs a line like: host "
                         + database + " " + role
                         + " samenet scram-sha-256, above any that rejects it, as the first that fits counts; then SELECT pg_reload_conf()";
+            case Pooler.NO_SESSION -> String.valueOf(e.getMessage());
             case "3D000" -> "has no database " + database + " yet";
             case "42501" -> "GRANT CONNECT ON DATABASE \"" + database + "\" TO \"" + role + "\" is missing";
             default ->

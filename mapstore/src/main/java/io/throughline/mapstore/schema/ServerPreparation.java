@@ -1,145 +1,125 @@
 package io.throughline.mapstore.schema;
 
+import static io.throughline.mapstore.schema.PreparationStep.DISK;
+import static io.throughline.mapstore.schema.PreparationStep.EXISTING_DATABASE;
+import static io.throughline.mapstore.schema.PreparationStep.FLUSHED_COMMITS;
+import static io.throughline.mapstore.schema.PreparationStep.KEPT_WAL;
+import static io.throughline.mapstore.schema.PreparationStep.NEW_DATABASE;
+import static io.throughline.mapstore.schema.PreparationStep.QUORUM;
+import static io.throughline.mapstore.schema.PreparationStep.REPLICATION;
+import static io.throughline.mapstore.schema.PreparationStep.REPLICATOR;
+import static io.throughline.mapstore.schema.PreparationStep.ROLES;
+import static io.throughline.mapstore.schema.PreparationStep.STATISTICS;
 import static java.util.stream.Collectors.joining;
 
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.shard.ShardConnections;
+import io.throughline.mapstore.internal.Administrator;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.postgresql.core.Utils;
 import org.postgresql.util.PasswordUtil;
 
 /**
- * Makes PostgreSQL servers that exist fit for a grid: its roles, its database, and the settings that its promises rest on. Each
- * step is a query that answers with the statements that are still missing. So it may run again, and psql runs the same text by
- * {@code \gexec}.
+ * Makes PostgreSQL servers that exist fit for a grid: its roles, its database, and the settings that its promises rest on. It first
+ * reads what is missing, so it can say what it would do, and may run again. Not thread-safe.
  */
 public final class ServerPreparation {
 
-    /** @param missing answers with statements */
-    private record Step(String why, String missing) {}
+    /** pg_stat_statements keeps utility statements with their passwords, and shows them to the members' role. */
+    private static final String UNTRACKED = """
+            SELECT 'SET pg_stat_statements.track_utility = off'
+            WHERE current_setting('pg_stat_statements.track_utility', true) = 'on'
+              AND has_parameter_privilege('pg_stat_statements.track_utility', 'SET')""";
 
-    private static final List<Step> ROLES_AND_DATABASE = List.of(
-            new Step("The owner of the tables, and the members' role, which reads and writes rows.", """
-                    SELECT format('CREATE ROLE %I LOGIN PASSWORD %L', name, password)
-                    FROM (VALUES (current_setting('throughline.owner'), current_setting('throughline.owner_password')),
-                                 (current_setting('throughline.member'), current_setting('throughline.member_password')))
-                         AS wanted (name, password)
-                    WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = name)"""),
-            new Step("For standbys, where no role may replicate but superusers.", """
-                    SELECT format('CREATE ROLE replicator LOGIN REPLICATION PASSWORD %L',
-                                  current_setting('throughline.replicator_password'))
-                    WHERE NOT EXISTS (SELECT FROM pg_roles
-                                      WHERE rolname = 'replicator' OR rolreplication AND NOT rolsuper)"""),
-            new Step("Members show whether standbys keep up.", """
-                    SELECT format('GRANT pg_read_all_stats TO %I', current_setting('throughline.member'))
-                    WHERE NOT pg_has_role(current_setting('throughline.member'), 'pg_read_all_stats', 'USAGE')"""),
-            new Step("A key or a text may hold any character.", """
-                    SELECT format('CREATE DATABASE %I OWNER %I TEMPLATE template0 ENCODING ''UTF8''',
-                                  current_setting('throughline.database'), current_setting('throughline.owner'))
-                    WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = current_setting('throughline.database'))"""),
-            new Step("A new database lets in everyone.", """
-                    SELECT format('REVOKE ALL ON DATABASE %I FROM PUBLIC', datname)
-                    FROM pg_database
-                    WHERE datname = current_setting('throughline.database') AND datacl IS NULL
-                      AND pg_get_userbyid(datdba) = current_setting('throughline.owner')"""),
-            new Step("But members may.", """
-                    SELECT format('GRANT CONNECT ON DATABASE %I TO %I', datname, current_setting('throughline.member'))
-                    FROM pg_database
-                    WHERE datname = current_setting('throughline.database')
-                      AND NOT has_database_privilege(current_setting('throughline.member'), oid, 'CONNECT')"""));
-
-    // Patroni gives wal_level on the command line, and writes the other settings itself: ALTER SYSTEM would outlast
-    // what it writes.
-    // reset_val, as this session has a synchronous_commit of its own.
-    private static final Step DURABILITY = new Step("What is acknowledged is on disk, and standbys can follow.", """
-            SELECT format('ALTER SYSTEM SET %I = %L', name, wanted.setting)
-            FROM pg_settings JOIN (VALUES ('fsync', 'on', 'on'), ('full_page_writes', 'on', 'on'),
-                                          ('synchronous_commit', 'on', 'remote_apply'), ('wal_level', 'replica', 'logical'))
-                 AS wanted (name, setting, or_setting) USING (name)
-            WHERE reset_val NOT IN (wanted.setting, or_setting)
-              AND (SELECT source FROM pg_settings WHERE name = 'wal_level') <> 'command line'""");
-
-    // By their names: pg_basebackup and pg_receivewal stream as well, and what they have can't take over.
-    private static final Step QUORUM = new Step("A commit waits for a standby, once there is one.", """
-            SELECT format('ALTER SYSTEM SET synchronous_standby_names = %L',
-                          'ANY 1 (' || string_agg(DISTINCT quote_ident(application_name), ', ') || ')')
-            FROM pg_stat_replication
-            WHERE state = 'streaming' AND application_name NOT IN ('pg_basebackup', 'pg_receivewal')
-              AND (SELECT source FROM pg_settings WHERE name = 'wal_level') <> 'command line'
-            HAVING count(*) > 0 AND current_setting('synchronous_standby_names') = ''""");
-
-    // In force before its first commit after a promotion.
-    private static final Step QUORUM_OF_A_STANDBY = new Step("The same, for when it is promoted.", """
-            SELECT format('ALTER SYSTEM SET synchronous_standby_names = %L', current_setting('throughline.quorum'))
-            WHERE current_setting('synchronous_standby_names') = '' AND current_setting('throughline.quorum') <> ''
-              AND (SELECT source FROM pg_settings WHERE name = 'wal_level') <> 'command line'""");
-
-    private static final Step RELOAD = new Step("Brings the settings into force.", "SELECT 'SELECT pg_reload_conf()'");
-
-    /** Whether this session, and so the server before it, has read the settings again, and a standby counts where one must. */
-    private static final String IN_FORCE = """
-            SELECT pg_conf_load_time() > ?::timestamptz
-               AND (pg_is_in_recovery() OR current_setting('synchronous_standby_names') = ''
-                    OR EXISTS (SELECT FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')))""";
-
-    private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration PAUSE = Duration.ofMillis(50);
-    private static final int PAUSES = 100;
+    /** Neon answers "Neon only supports being given plaintext passwords"; extensions that judge passwords say much the same. */
+    private static final Pattern WANTS_PLAIN_PASSWORD = Pattern.compile("(?i)plain[- ]?text");
 
     private final GridConfig config;
-    private final Map<String, String> given = new LinkedHashMap<>();
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final Map<String, Secret> passwordsByVerifier = new LinkedHashMap<>();
 
-    /** @throws GridConfigException if the config doesn't say who owns the tables */
-    public ServerPreparation(GridConfig config, Secret replicator) {
+    /**
+     * @param replicator gives the password of the role with which standbys follow; asked only if the grid has standbys
+     * @throws GridConfigException if the config doesn't say who owns the tables
+     */
+    public ServerPreparation(GridConfig config, Supplier<Secret> replicator) {
         this.config = config;
         if (config.migration() == null) {
             throw new GridConfigException(config.file() + " has no migration section, which says who owns the tables");
         }
         Credentials owner = config.migration().credentials();
         Credentials member = config.database().credentials();
-        given.put("throughline.database", config.database().name());
-        given.put("throughline.owner", owner.user());
-        given.put("throughline.owner_password", verifier(owner.password()));
-        given.put("throughline.member", member.user());
-        given.put("throughline.member_password", verifier(member.password()));
-        given.put("throughline.replicator_password", verifier(replicator));
+        values.put("database", config.database().name());
+        values.put("owner", owner.user());
+        values.put("owner_password", verifier(owner.password()));
+        values.put("member", member.user());
+        values.put("member_password", verifier(member.password()));
+        if (listsStandbys()) {
+            values.put("replicator_password", verifier(replicator.get()));
+        }
     }
 
-    /** What a server keeps of a password. It checks logins and can't make one, so it may be shown. */
-    private static String verifier(Secret password) {
-        return PasswordUtil.encodeScramSha256(password.value().toCharArray());
+    /** What a server keeps of a password. It checks logins and can't make one, so it may be shown and logged. */
+    private String verifier(Secret password) {
+        String verifier = PasswordUtil.encodeScramSha256(password.value().toCharArray());
+        passwordsByVerifier.put(verifier, password);
+        return verifier;
+    }
+
+    private boolean listsStandbys() {
+        return config.durability() == Durability.STANDBYS
+                && config.shards().stream().anyMatch(shard -> shard.hosts().size() > 1);
+    }
+
+    /** What the primary's standbys receive with its WAL. */
+    private List<PreparationStep> replicatedSteps() {
+        List<PreparationStep> steps = new ArrayList<>(List.of(ROLES, NEW_DATABASE, EXISTING_DATABASE));
+        steps.add(config.durability() == Durability.STANDBYS ? STATISTICS : FLUSHED_COMMITS);
+        if (listsStandbys()) {
+            steps.add(REPLICATOR);
+        }
+        return steps;
+    }
+
+    /** What each server needs for itself. A provider has its own reasons for fsync and full_page_writes. */
+    private List<PreparationStep> settingSteps() {
+        return switch (config.durability()) {
+            case STANDBYS -> listsStandbys() ? List.of(DISK, REPLICATION, KEPT_WAL) : List.of(DISK, REPLICATION);
+            case SINGLE -> List.of(DISK);
+            case PROVIDER -> List.of();
+        };
     }
 
     /** For psql, on the primary of each shard. Holds no password. */
     public String script() {
-        String settings = given.entrySet().stream()
-                .map(setting -> "SET " + setting.getKey() + " = " + literal(setting.getValue()) + ";\n")
-                .collect(joining());
-        return "\\set ON_ERROR_STOP on\n-- No standby may be there yet to wait for.\nSET synchronous_commit = local;\n"
-                + settings
-                + Stream.concat(ROLES_AND_DATABASE.stream(), Stream.of(DURABILITY, QUORUM, RELOAD))
-                        .map(step -> "\n-- " + step.why() + "\n" + step.missing() + "\n\\gexec\n")
-                        .collect(joining());
+        List<PreparationStep> steps = replicatedSteps();
+        steps.addAll(settingSteps());
+        StringBuilder script = new StringBuilder("\\set ON_ERROR_STOP on\n" + UNTRACKED + "\n\\gexec\n");
+        if (config.durability() == Durability.STANDBYS) {
+            steps.add(QUORUM);
+            script.append("-- No standby may be there yet to wait for.\nSET synchronous_commit = local;\n");
+        }
+        values.forEach((name, value) -> script.append("SET throughline." + name + " = " + literal(value) + ";\n"));
+        steps.forEach(step -> script.append(step.script()));
+        return script + "\n-- Bring the settings into force.\n"
+                + "SELECT 'SELECT pg_reload_conf()' WHERE has_function_privilege('pg_reload_conf()', 'EXECUTE')\n\\gexec\n";
     }
 
-    private static String literal(String value) {
+    static String literal(String value) {
         try {
             return "'" + Utils.escapeLiteral(null, value, true) + "'";
         } catch (SQLException e) {
@@ -147,109 +127,171 @@ public final class ServerPreparation {
         }
     }
 
+    /** Opens a connection to the shard's primary, which the caller closes. */
+    public Connection connect(ShardConfig shard, Administrator administrator) throws SQLException {
+        try (AdministratorSessions servers = AdministratorSessions.open(config, shard, administrator)) {
+            return servers.logIn(servers.primary());
+        }
+    }
+
     /**
-     * Runs it on every shard, and brings the settings into force on standbys as well.
+     * Says what {@link #run} and the migration after it would do, and changes nothing.
      *
-     * @throws StartRefusedException naming the shard that it can't prepare, and why
+     * @throws StartRefusedException if the shard can't be prepared
      */
-    public void run(Credentials superuser) {
-        ConnectionsConfig limits = config.connections();
-        ShardConnections connections = new ShardConnections(
-                "postgres",
-                superuser,
-                new ConnectionsConfig(
-                        1,
-                        limits.connectTimeout(),
-                        SOCKET_TIMEOUT,
-                        limits.startTimeout(),
-                        limits.tls(),
-                        limits.rootCertificate()),
-                "throughline init");
-        config.shards().forEach(shard -> prepare(shard, connections));
-    }
-
-    private void prepare(ShardConfig shard, ShardConnections connections) {
-        try (ShardSessions servers = new ShardSessions()) {
-            List<String> silent = new ArrayList<>();
-            for (HostAndPort host : shard.hosts()) {
-                try {
-                    servers.add(host.toString(), connections.host(host).getConnection());
-                } catch (SQLException e) {
-                    silent.add(host + ": " + SqlReason.of(e));
+    public List<String> plan(ShardConfig shard, Administrator administrator) {
+        try (AdministratorSessions servers = AdministratorSessions.open(config, shard, administrator)) {
+            List<String> sentences = new ArrayList<>();
+            boolean several = config.shards().size() > 1 || shard.hosts().size() > 1;
+            missing(servers).forEach((host, changes) -> {
+                List<String> own = new ArrayList<>(changes.stream()
+                        .filter(change ->
+                                change.permitted() && !change.sentence().isEmpty())
+                        .map(ServerChange::sentence)
+                        .toList());
+                if (host.equals(servers.primary())) {
+                    own.addAll(missingSchemas(servers));
+                    own.addAll(new UserTableGrants(config, servers).plan());
                 }
-            }
-            List<String> primaries = new ArrayList<>();
-            List<String> standbys = new ArrayList<>();
-            servers.onEach("asking for its role", ServerPreparation::isStandby)
-                    .forEach((host, standby) -> (standby ? standbys : primaries).add(host));
-            if (primaries.size() != 1) {
-                throw new StartRefusedException(shard.name() + ": "
-                        + (primaries.isEmpty()
-                                ? "no primary lets in "
-                                        + connections.credentials().user() + " (--user): " + String.join("; ", silent)
-                                // A standby can't be made before this has made the role that it follows by.
-                                : ServerCheck.severalPrimaries(primaries)
-                                        + "Stop all but the one to keep, and run this again"));
-            }
-            String primary = primaries.get(0);
-            String quorum = servers.on(primary, "preparing it", connection -> {
-                run(
-                        connection,
-                        Stream.concat(ROLES_AND_DATABASE.stream(), Stream.of(DURABILITY, QUORUM))
-                                .toList());
-                return one(connection, "SHOW synchronous_standby_names");
+                own.forEach(sentence -> sentences.add(several ? servers.where(host) + ": " + sentence : sentence));
             });
-            given.put("throughline.quorum", quorum);
-            for (String standby : standbys) {
-                servers.on(standby, "preparing it", connection -> {
-                    run(connection, List.of(DURABILITY, QUORUM_OF_A_STANDBY));
-                    return true;
-                });
+            return sentences;
+        }
+    }
+
+    private List<String> missingSchemas(AdministratorSessions servers) {
+        List<String> schemas = new ArrayList<>(List.of(GridTables.SCHEMA));
+        config.createdTables().stream().map(GridMapConfig::schema).forEach(schemas::add);
+        String database = config.database().name();
+        String verb = "Create";
+        try (Connection connection = servers.logIn(servers.primary(), database)) {
+            schemas.removeAll(Queries.column(connection, "SELECT nspname FROM pg_namespace"));
+        } catch (SQLException e) {
+            verb = "3D000".equals(e.getSQLState()) ? verb : "Create, if they are missing,";
+        }
+        return schemas.isEmpty()
+                ? List.of()
+                : List.of(verb + " the schemas " + String.join(", ", schemas) + " with their tables in the database "
+                        + database + ".");
+    }
+
+    /**
+     * Prepares the servers of one shard that answer.
+     *
+     * @return what the administrator may not do, each with its statement
+     * @throws StartRefusedException if the shard can't be prepared
+     */
+    public List<String> run(ShardConfig shard, Administrator administrator) {
+        try (AdministratorSessions servers = AdministratorSessions.open(config, shard, administrator)) {
+            Map<HostAndPort, List<ServerChange>> missing = missing(servers);
+            UserTableGrants grants = new UserTableGrants(config, servers);
+            List<String> left = new ArrayList<>();
+            // Slots must exist before a standby is told to use one, and standbys have their names before the primary
+            // waits for them.
+            missing.forEach((host, changes) -> left.addAll(run(servers, host, changes, false)));
+            missing.forEach((host, changes) -> left.addAll(run(servers, host, changes, true)));
+            if (config.durability() == Durability.STANDBYS
+                    && missing.values().stream().flatMap(List::stream).anyMatch(ServerChange::concernsStandbys)) {
+                new StandbyPreparation(servers).awaitStandbys();
             }
+            left.addAll(grants.run());
+            return left;
         }
     }
 
-    private static boolean isStandby(Connection connection) throws SQLException {
-        return one(connection, "SELECT pg_is_in_recovery()").equals("t");
+    private Map<HostAndPort, List<ServerChange>> missing(AdministratorSessions servers) {
+        Map<HostAndPort, List<ServerChange>> missing = new LinkedHashMap<>();
+        for (HostAndPort host : servers.servers()) {
+            List<PreparationStep> steps = host.equals(servers.primary()) ? replicatedSteps() : new ArrayList<>();
+            steps.addAll(settingSteps());
+            List<ServerChange> changes = new ArrayList<>();
+            for (PreparationStep step : steps) {
+                changes.addAll(servers.on(host, "reading what it has", connection -> step.missing(connection, values)));
+            }
+            refuseWithoutRights(servers, changes);
+            missing.put(host, changes);
+        }
+        if (config.durability() == Durability.STANDBYS) {
+            new StandbyPreparation(servers)
+                    .missing()
+                    .forEach((host, changes) -> missing.computeIfAbsent(host, none -> new ArrayList<>())
+                            .addAll(changes));
+        }
+        return missing;
     }
 
-    private void run(Connection connection, List<Step> steps) throws SQLException {
-        one(connection, "SELECT set_config('synchronous_commit', 'local', false)");
-        for (Map.Entry<String, String> setting : given.entrySet()) {
-            one(connection, "SELECT set_config(?, ?, false)", setting.getKey(), setting.getValue());
+    private static void refuseWithoutRights(AdministratorSessions servers, List<ServerChange> changes) {
+        String forbidden = changes.stream()
+                .filter(change -> change.required() && !change.permitted())
+                .map(change -> "\n  " + change.shown())
+                .collect(joining());
+        if (!forbidden.isEmpty()) {
+            throw new StartRefusedException(
+                    servers.where(servers.primary()) + ": the role " + servers.user()
+                            + " may not run these statements, so nothing was changed there:" + forbidden
+                            + "\nUse a role that has CREATEROLE, and that has CREATEDB for a new database or owns the existing one");
         }
-        for (Step step : steps) {
-            for (String statement : column(connection, step.missing())) {
-                try (Statement missing = connection.createStatement()) {
-                    missing.execute(statement);
+    }
+
+    /**
+     * @param settings whether to run the changes of settings, or the others
+     * @return what was not permitted
+     */
+    private List<String> run(
+            AdministratorSessions servers, HostAndPort host, List<ServerChange> changes, boolean settings) {
+        return servers.on(host, "preparing it", connection -> {
+            if (config.durability() == Durability.STANDBYS) {
+                // No standby may be there yet to wait for.
+                Queries.execute(connection, "SET synchronous_commit = local");
+            }
+            for (String statement : Queries.column(connection, UNTRACKED)) {
+                Queries.execute(connection, statement);
+            }
+            List<String> left = new ArrayList<>();
+            boolean changed = false;
+            for (ServerChange change : changes) {
+                if (change.changesSetting() != settings) {
+                    continue;
+                }
+                if (change.permitted() && tried(connection, change)) {
+                    changed = true;
+                } else {
+                    left.add(servers.where(host) + ": the role " + servers.user() + " may not run: " + change.shown());
                 }
             }
-        }
-        String before = one(connection, "SELECT pg_conf_load_time()");
-        one(connection, "SELECT pg_reload_conf()");
-        for (int pause = 0; pause < PAUSES && !one(connection, IN_FORCE, before).equals("t"); pause++) {
-            if (!Pause.of(PAUSE)) {
-                return;
+            if (settings && changed) {
+                SettingsReload.run(connection);
             }
-        }
+            return left;
+        });
     }
 
-    private static String one(Connection connection, String sql, String... parameters) throws SQLException {
-        return column(connection, sql, parameters).get(0);
-    }
-
-    private static List<String> column(Connection connection, String sql, String... parameters) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int index = 0; index < parameters.length; index++) {
-                statement.setString(index + 1, parameters[index]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    values.add(rows.getString(1));
-                }
+    /** A provider may forbid what the catalog permits, and an operator may have made postgresql.auto.conf read-only. */
+    private boolean tried(Connection connection, ServerChange change) throws SQLException {
+        if (change.logsPassword()) {
+            SettingsReload.unlogged(connection, change.statement());
+            return true;
+        }
+        try {
+            Queries.execute(connection, change.statement());
+        } catch (SQLException e) {
+            if (WANTS_PLAIN_PASSWORD.matcher(String.valueOf(e.getMessage())).find()) {
+                Queries.execute(connection, withPlainPassword(change.statement()));
+            } else if (!change.required() && "42501".equals(e.getSQLState())) {
+                return false;
+            } else {
+                throw e;
             }
         }
-        return values;
+        return true;
+    }
+
+    private String withPlainPassword(String statement) {
+        String plain = statement;
+        for (Map.Entry<String, Secret> password : passwordsByVerifier.entrySet()) {
+            plain = plain.replace(
+                    literal(password.getKey()), literal(password.getValue().value()));
+        }
+        return plain;
     }
 }

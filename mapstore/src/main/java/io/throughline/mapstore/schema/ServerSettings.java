@@ -1,5 +1,7 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.config.ConnectionsConfig;
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
@@ -22,8 +24,9 @@ final class ServerSettings {
             FROM pg_settings
             WHERE name IN ('wal_sender_timeout', 'wal_receiver_timeout', 'tcp_keepalives_idle', 'max_slot_wal_keep_size',
                            'max_connections', 'synchronous_commit', 'synchronous_standby_names', 'checkpoint_timeout',
-                           'autovacuum', 'log_statement')
-            UNION ALL SELECT 'slots', count(*)::text FROM pg_replication_slots WHERE NOT temporary""";
+                           'autovacuum', 'log_statement')""";
+
+    private static final String HAS_SLOTS = "SELECT EXISTS (SELECT FROM pg_replication_slots WHERE NOT temporary)";
 
     private static final int LONGEST_KEEPALIVE_SECONDS = 60;
     private static final int SHORTEST_CHECKPOINT_SECONDS = 600;
@@ -51,7 +54,10 @@ final class ServerSettings {
         }
         int before = findings.size();
         judgeSilence(settings);
-        judgeSlots(settings);
+        // A provider looks after its own disks, and may not implement slots.
+        if (config.durability() != Durability.PROVIDER && Queries.holds(connection, HAS_SLOTS)) {
+            judgeSlots(settings);
+        }
         judgeConnections(settings);
         judgeSpeed(settings, primary);
         if (findings.size() == before) {
@@ -73,7 +79,7 @@ final class ServerSettings {
 
     private void judgeSilence(Map<String, String> settings) {
         for (String timeout : List.of("wal_sender_timeout", "wal_receiver_timeout")) {
-            if (number(settings, timeout) == 0) {
+            if (hasStandbys() && number(settings, timeout) == 0) {
                 breaks(
                         "keepalives",
                         timeout + " is 0: a primary and a standby that lost each other's machine may not notice for"
@@ -92,7 +98,7 @@ final class ServerSettings {
     }
 
     private void judgeSlots(Map<String, String> settings) {
-        if (number(settings, "slots") > 0 && number(settings, "max_slot_wal_keep_size") < 0) {
+        if (number(settings, "max_slot_wal_keep_size") < 0) {
             breaks(
                     "slots",
                     "max_slot_wal_keep_size is -1: the WAL that is kept for a standby that stays away fills the disk, and"
@@ -102,7 +108,8 @@ final class ServerSettings {
 
     private void judgeConnections(Map<String, String> settings) {
         int ofAMember = config.connections().poolSize()
-                + (config.readsFromStandbys() ? config.read().lanes() : 0);
+                + (config.readsFromStandbys() ? config.read().lanes() : 0)
+                + (config.hasScannedMaps() ? ConnectionsConfig.FOR_SCANS : 0);
         int needed = config.members() * ofAMember * SESSIONS_OF_A_CONNECTION;
         int most = number(settings, "max_connections");
         if (most < needed) {
@@ -110,8 +117,9 @@ final class ServerSettings {
                     "connections",
                     "max_connections is " + most + ", and " + config.members() + " members may need " + needed
                             + ", without any client: more are turned away. Lower connections.pool-size in "
-                            + config.file() + ", or ALTER SYSTEM SET max_connections = " + 2 * needed
-                            + ", and restart it");
+                            + config.file() + ", or "
+                            + (config.durability() == Durability.PROVIDER ? "set" : "ALTER SYSTEM SET")
+                            + " max_connections = " + 2 * needed + ", and restart it");
         }
     }
 
@@ -125,6 +133,7 @@ final class ServerSettings {
         }
         String standbys = text(settings, "synchronous_standby_names").strip();
         if (primary
+                && hasStandbys()
                 && !standbys.isEmpty()
                 && !standbys.equals("*")
                 && !standbys.toUpperCase(Locale.ROOT).startsWith("ANY")) {
@@ -156,8 +165,14 @@ final class ServerSettings {
         }
     }
 
-    private static String set(String name, String value) {
-        return "ALTER SYSTEM SET " + name + " = '" + value + "', and SELECT pg_reload_conf()";
+    private boolean hasStandbys() {
+        return config.durability() == Durability.STANDBYS;
+    }
+
+    private String set(String name, String value) {
+        return config.durability() == Durability.PROVIDER
+                ? "Set " + name + " to " + value + " in the provider's server parameters"
+                : "ALTER SYSTEM SET " + name + " = '" + value + "', and SELECT pg_reload_conf()";
     }
 
     private void breaks(String check, String text) {

@@ -3,6 +3,7 @@ package io.throughline.mapstore.schema;
 import static java.util.stream.Collectors.joining;
 
 import io.throughline.mapstore.routing.PartitionRanges;
+import io.throughline.mapstore.routing.ShardMapRow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

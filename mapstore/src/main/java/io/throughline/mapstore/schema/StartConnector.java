@@ -1,6 +1,7 @@
 package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -72,6 +73,10 @@ final class StartConnector {
                 return connections.primaryOf(shard).getConnection();
             } catch (SQLException e) {
                 Instant now = clock.instant();
+                if (Pooler.NO_SESSION.equals(e.getSQLState())) {
+                    refusals.add(shard.name() + ": " + e.getMessage(), e);
+                    return null;
+                }
                 if (FINAL.contains(String.valueOf(e.getSQLState()))) {
                     refusals.add(loginRefused(shard, e), e);
                     return null;

@@ -12,13 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Compares one table with what members expect of it. Reads the catalog alone, which every role may. */
 final class TableCheck {
 
     private static final String COLUMNS = """
-            SELECT attname, format_type(atttypid, atttypmod)
+            SELECT attname, CASE WHEN typtype = 'd' THEN typname::text ELSE format_type(atttypid, atttypmod) END
             FROM pg_attribute
+            JOIN pg_type ON pg_type.oid = atttypid
               JOIN pg_class ON pg_class.oid = attrelid
               JOIN pg_namespace ON pg_namespace.oid = relnamespace
             WHERE nspname = ? AND relname = ? AND attnum > 0 AND NOT attisdropped
@@ -33,6 +35,12 @@ final class TableCheck {
               unnest(?) AS wanted
             WHERE nspname = ? AND relname = ? AND NOT has_table_privilege(pg_class.oid, wanted)
             """;
+
+    /** The domain that sql/map makes for value-format any. */
+    private static final String SERIALIZED = "serialized";
+
+    /** The column that sql/expiry adds for entry-ttl: row. */
+    private static final String END = "expires_at";
 
     private final String schema;
     private final String table;
@@ -54,14 +62,10 @@ final class TableCheck {
                     + ", which makes it");
         }
         List<String> reasons = new ArrayList<>();
-        columnTypes.forEach((column, expected) -> {
-            String type = found.getOrDefault(column, "");
-            if (!type.equals(expected)) {
-                reasons.add(name()
-                        + (type.isEmpty() ? " has no column " + column : " has column " + column + " of type " + type)
-                        + "; expected " + column + " " + expected + remedy(column, type, config));
-            }
-        });
+        columnTypes.keySet().stream()
+                .filter(column -> !column.equals(END))
+                .forEach(column -> difference(column, found, config).ifPresent(reasons::add));
+        entryTtlDifference(found, config).ifPresent(reasons::add);
         List<String> missing = missingRights(connection);
         if (!missing.isEmpty()) {
             reasons.add(rightsMissing(missing, config.database().credentials().user()));
@@ -69,18 +73,58 @@ final class TableCheck {
         return reasons;
     }
 
+    /**
+     * Compares what a client must agree on, if the table exists. That is the key's type, and the value's type where PostgreSQL would take
+     * one kind of bytes for the other.
+     */
+    Optional<String> onFormats(Connection connection, GridConfig config) throws SQLException {
+        Map<String, String> found = columns(connection);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean serialized = SERIALIZED.equals(found.get("value")) || SERIALIZED.equals(columnTypes.get("value"));
+        return difference("key", found, config)
+                .or(() -> serialized ? difference("value", found, config) : Optional.empty())
+                .or(() -> entryTtlDifference(found, config));
+    }
+
+    /** Without {@code entry-ttl: row}, a member or client would read expired rows as entries. */
+    private Optional<String> entryTtlDifference(Map<String, String> found, GridConfig config) {
+        if (found.containsKey(END) == columnTypes.containsKey(END)) {
+            return found.containsKey(END) ? difference(END, found, config) : Optional.empty();
+        }
+        return Optional.of(
+                found.containsKey(END)
+                        ? name() + " stores times to live in its column " + END
+                                + ", but its map lacks entry-ttl: row in " + config.file()
+                                + ". Set that, or switch the table back as docs/expiry.md describes"
+                        : name() + " has no column " + END + ", but its map has entry-ttl: row in " + config.file()
+                                + ". Run grid-member migrate with that file, which adds the column (docs/expiry.md)");
+    }
+
+    private Optional<String> difference(String column, Map<String, String> found, GridConfig config) {
+        String type = found.getOrDefault(column, "");
+        String expected = columnTypes.get(column);
+        return type.equals(expected)
+                ? Optional.empty()
+                : Optional.of(name()
+                        + (type.isEmpty() ? " has no column " + column : " has column " + column + " of type " + type)
+                        + "; expected " + column + " " + expected + remedy(column, type, config));
+    }
+
     private String name() {
         return "\"" + schema + "\"." + table;
     }
 
     private String remedy(String column, String type, GridConfig config) {
-        if (!column.equals("value") || type.isEmpty()) {
+        boolean isKey = column.equals("key");
+        if (!(isKey || column.equals("value")) || type.isEmpty()) {
             return ". Someone has changed the table since its migration; change it back";
         }
-        return config.maps().stream()
+        return config.tables().stream()
                 .filter(map -> map.schema().equals(schema))
-                .map(map -> ", as maps." + map.name() + " has value-format "
-                        + map.valueFormat().name().toLowerCase(Locale.ROOT)
+                .map(map -> ", as " + map.setting() + " has " + column + "-format "
+                        + (isKey ? map.keyFormat().name() : map.valueFormat().name()).toLowerCase(Locale.ROOT)
                         + ". Correct that, or give the map another schema, in " + config.file())
                 .collect(joining());
     }

@@ -35,6 +35,9 @@ record HazelcastLinks(String compiledAgainst, List<String> links) {
 
     private static final ClassLoader LOADER = HazelcastLinks.class.getClassLoader();
 
+    /** Hazelcast 5.6.0 lacks some of what these classes of ours use. Their failure to link is caught, and the member serves without them. */
+    private static final List<String> OPTIONAL_USERS = List.of("/ClassAdvice", "/SerializationFilters$Compact");
+
     private enum MemberKind {
         CONSTRUCTOR,
         METHOD,
@@ -59,6 +62,7 @@ record HazelcastLinks(String compiledAgainst, List<String> links) {
     /** Says in words where the Hazelcast on the class path differs from the list. */
     List<String> mismatches() {
         return links.stream()
+                .filter(link -> OPTIONAL_USERS.stream().noneMatch(link::endsWith))
                 .flatMap(link -> mismatch(link.split(" ")).stream())
                 .distinct()
                 .toList();

@@ -28,30 +28,44 @@ public final class HazelcastSettings {
     /** Its threads wait for commits; 16 by default, so a sick shard could take them all (measured). */
     static final String STORE_POOL = "hz:map-store-offloadable";
 
+    private static final String EXCLUDING =
+            ". If one of these maps should not be written through, list it under excluded-maps in throughline.yaml";
+
     private static final Logger log = LoggerFactory.getLogger(HazelcastSettings.class);
 
     private HazelcastSettings() {}
 
     /**
      * Gives every map of the grid that the configuration doesn't name the grid's defaults, the store pool its threads,
-     * and the cluster its heartbeats and its majority.
+     * and the cluster its heartbeats and its majority. Also opens the deserialization filters for the allowed packages.
      */
     public static void complete(Config hazelcast, GridConfig grid) {
+        PatternSettings.uninstall(hazelcast);
         for (GridMapConfig map : grid.maps()) {
+            // Hazelcast looks settings up under what stands before an @.
+            String base = StringPartitioningStrategy.getBaseName(map.name());
+            if (grid.patterns().matching(base).isPresent()
+                    && !hazelcast.getMapConfigs().containsKey(base)) {
+                continue; // PatternSettings gives it a store without changing what hazelcast.yaml says for other maps.
+            }
             if (hazelcast.getMapConfigOrNull(map.name()) == null) {
-                // Hazelcast looks settings up under what stands before an @.
-                hazelcast.addMapConfig(defaults(StringPartitioningStrategy.getBaseName(map.name())));
+                hazelcast.addMapConfig(defaults(base));
             }
             useOurStore(hazelcast.getMapConfig(map.name()));
         }
         if (grid.undeclaredMaps() == UndeclaredMaps.REFUSE) {
             UndeclaredMapSettings.refuse(hazelcast);
         }
+        PatternSettings.install(hazelcast, grid);
+        StoredMap.allOf(hazelcast, grid).stream()
+                .filter(map -> map.declaration().isSerialized())
+                .forEach(map -> MapSettings.keepSerialized(map.settings()));
         if (!hazelcast.getExecutorConfigs().containsKey(STORE_POOL)) {
             hazelcast.addExecutorConfig(new ExecutorConfig(STORE_POOL, grid.partitions()));
         }
         setUnlessSet(hazelcast, ClusterProperty.PARTITION_COUNT.getName(), grid.partitions());
         LeaseSettings.complete(hazelcast, grid);
+        SerializationFilters.complete(hazelcast, grid.allowedPackages());
     }
 
     static void setUnlessSet(Config hazelcast, String property, Object value) {
@@ -60,14 +74,14 @@ public final class HazelcastSettings {
         }
     }
 
-    private static MapConfig defaults(String name) {
+    static MapConfig defaults(String name) {
         return new MapConfig(name)
                 .setBackupCount(MapSettings.BACKUPS)
                 .setTimeToLiveSeconds(MapSettings.TTL_SECONDS)
                 .setMapStoreConfig(new MapStoreConfig().setWriteDelaySeconds(0));
     }
 
-    private static void useOurStore(MapConfig map) {
+    static void useOurStore(MapConfig map) {
         MapStoreConfig store = map.getMapStoreConfig();
         if (store.getFactoryClassName() == null && store.getFactoryImplementation() == null) {
             store.setEnabled(true).setFactoryClassName(ThroughlineMapStoreFactory.class.getName());
@@ -78,9 +92,15 @@ public final class HazelcastSettings {
     public static void check(Config hazelcast, GridConfig grid) {
         refuseMissing(hazelcast, grid);
         question(hazelcast, grid).forEach(finding -> log.warn("{}", finding));
+        SerializationFilters.stillRefused(hazelcast, grid.allowedPackages())
+                .forEach(name -> log.warn(
+                        "allowed-packages lists {}, but java-serialization-filter in hazelcast.yaml refuses it. Take it"
+                                + " off the blacklist there. On a stock member, add it to the whitelist as a prefix.",
+                        name));
         List<String> unsafe = judge(hazelcast, grid);
         if (!unsafe.isEmpty()) {
-            throw new StartRefusedException("unsafe Hazelcast settings: " + String.join("; ", unsafe));
+            throw new StartRefusedException("unsafe Hazelcast settings: " + String.join("; ", unsafe)
+                    + (grid.patterns().isEmpty() ? "" : EXCLUDING));
         }
     }
 
@@ -114,10 +134,13 @@ public final class HazelcastSettings {
                     + grid.partitions() + ": the same key would belong to another partition");
         }
         String strategy = properties.getString(ClusterProperty.PARTITIONING_STRATEGY_CLASS);
-        if (!strategy.isEmpty() && !strategy.equals(DefaultPartitioningStrategy.class.getName())) {
-            unsafe.add(ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName() + " is " + strategy
-                    + " and should not be set, in hazelcast.yaml or as a system property: the shard of a key is found by its"
-                    + " whole key, so a row would be looked for on another shard");
+        if (!strategy.isEmpty()
+                && !strategy.equals(DefaultPartitioningStrategy.class.getName())
+                && !grid.tables().stream().allMatch(GridMapConfig::hasSerializedKeys)) {
+            unsafe.add(
+                    ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName() + " is " + strategy
+                            + " and should not be set, in hazelcast.yaml or as a system property: the shard of a key is found by its"
+                            + " whole key, so a row would be looked for on another shard. Only maps with key-format: any support a strategy");
         }
         int threads = hazelcast.findExecutorConfig(STORE_POOL).getPoolSize();
         if (threads < grid.partitions()) {
@@ -126,24 +149,30 @@ public final class HazelcastSettings {
         }
         verdicts(hazelcast, grid).forEach(verdict -> unsafe.addAll(verdict.unsafe()));
         unsafe.addAll(LeaseSettings.judge(hazelcast, grid));
-        return unsafe;
+        unsafe.addAll(PatternSettings.judge(hazelcast, grid));
+        return unsafe.stream().distinct().toList();
     }
 
     private static List<String> question(Config hazelcast, GridConfig grid) {
         List<String> questionable = new ArrayList<>();
         verdicts(hazelcast, grid).forEach(verdict -> questionable.addAll(verdict.questionable()));
         questionable.addAll(LeaseSettings.question(hazelcast, grid));
-        return questionable;
+        return questionable.stream().distinct().toList();
     }
 
     private static Stream<MapSettings.Verdict> verdicts(Config hazelcast, GridConfig grid) {
-        return grid.maps().stream()
+        return StoredMap.allOf(hazelcast, grid).stream()
                 .map(map -> MapSettings.judge(
-                        hazelcast.findMapConfig(map.name()), grid.fallback().overlay()));
+                        map.settings(), map.declaration(), grid.fallback().overlay()));
     }
 
     /** Where a member completes its settings by itself, nothing is missing; nor where the settings of all maps have a store. */
     private static void refuseMissing(Config hazelcast, GridConfig grid) {
+        if (!grid.patterns().isEmpty() && !PatternSettings.isInstalled(hazelcast)) {
+            throw new StartRefusedException("a stock Hazelcast member cannot write maps through by a pattern ("
+                    + grid.patterns().declarations().get(0).setting() + " in " + grid.file()
+                    + "). Declare each map by its name, or start the member with grid-member or Throughline.join");
+        }
         List<String> missing = new ArrayList<>();
         for (GridMapConfig map : grid.maps()) {
             if (hazelcast.getMapConfigOrNull(map.name()) == null && !UndeclaredMapSettings.areStored(hazelcast)) {
@@ -160,10 +189,17 @@ public final class HazelcastSettings {
         }
     }
 
+    /** Returns the settings of all maps that are written through. There is at least one. */
+    public static List<MapConfig> ofStoredMaps(Config hazelcast, GridConfig grid) {
+        return StoredMap.allOf(hazelcast, grid).stream()
+                .map(StoredMap::settings)
+                .toList();
+    }
+
     /** How long any map of the grid keeps what it holds. */
     public static Duration longestTtl(Config hazelcast, GridConfig grid) {
-        return Duration.ofSeconds(grid.maps().stream()
-                .mapToInt(map -> hazelcast.findMapConfig(map.name()).getTimeToLiveSeconds())
+        return Duration.ofSeconds(StoredMap.allOf(hazelcast, grid).stream()
+                .mapToInt(map -> map.settings().getTimeToLiveSeconds())
                 .max()
                 .orElse(0));
     }

@@ -10,13 +10,13 @@ import com.hazelcast.spi.properties.HazelcastProperties;
 import com.hazelcast.spi.properties.HazelcastProperty;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionFunction;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
-import com.hazelcast.splitbrainprotection.impl.RecentlyActiveSplitBrainProtectionFunction;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
 import io.throughline.mapstore.writer.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +71,8 @@ final class LeaseSettings {
         if (protect && !hazelcast.getSplitBrainProtectionConfigs().containsKey(Membership.MAJORITY)) {
             hazelcast.addSplitBrainProtectionConfig(majority(grid, new HazelcastProperties(hazelcast)));
         }
-        for (GridMapConfig map : grid.maps()) {
-            MapConfig config = hazelcast.getMapConfig(map.name());
+        for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
+            MapConfig config = map.settings();
             if (protect && config.getSplitBrainProtectionName() == null) {
                 config.setSplitBrainProtectionName(Membership.MAJORITY);
             }
@@ -101,8 +101,8 @@ final class LeaseSettings {
                     + " is false and should be true: a member that hands a partition over would answer reads from memory when the"
                     + " next one already takes writes");
         }
-        for (GridMapConfig map : grid.maps()) {
-            MapConfig config = hazelcast.findMapConfig(map.name());
+        for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
+            MapConfig config = map.settings();
             String prefix = "map." + map.name() + ".";
             int ttlSeconds = config.getTimeToLiveSeconds();
             if (!DISCARDS.contains(config.getMergePolicyConfig().getPolicy())) {
@@ -132,16 +132,17 @@ final class LeaseSettings {
                     disconnections.getName() + " is 0 and should be " + DISCONNECTION_HEARTBEATS
                             + ": two members that lose only the link between them stay in the cluster, and puts that need both wait");
         }
-        if (majorityOf(hazelcast) instanceof RecentlyActiveSplitBrainProtectionFunction function) {
+        OptionalInt tolerance = RecentlyHeard.toleranceMillisOf(majorityOf(hazelcast));
+        if (tolerance.isPresent()) {
             long silentMillis = properties.getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS);
             long intervalMillis = properties.getMillis(ClusterProperty.HEARTBEAT_INTERVAL_SECONDS);
             long ttlMillis = HazelcastSettings.longestTtl(hazelcast, grid).toMillis();
-            long needed = function.getHeartbeatToleranceMillis() + LATE_HEARTBEATS * intervalMillis + ttlMillis;
+            long needed = tolerance.getAsInt() + LATE_HEARTBEATS * intervalMillis + ttlMillis;
             if (silentMillis < needed) {
                 questionable.add(
                         ClusterProperty.MAX_NO_HEARTBEAT_SECONDS.getName() + " is " + silentMillis / 1_000
                                 + " and should be at least " + (needed + 999) / 1_000 + ": heartbeat-tolerance-millis ("
-                                + function.getHeartbeatToleranceMillis() + "), " + LATE_HEARTBEATS + " heartbeats ("
+                                + tolerance.getAsInt() + "), " + LATE_HEARTBEATS + " heartbeats ("
                                 + LATE_HEARTBEATS * intervalMillis + ") and time-to-live-seconds (" + ttlMillis / 1_000
                                 + ") together; else what a member that was cut off holds can outlive its replacement by a moment");
             }
@@ -173,8 +174,9 @@ final class LeaseSettings {
             unsafe.add(path + "minimum-cluster-size is " + protection.getMinimumClusterSize() + " and should be "
                     + grid.majority() + ", the majority of members in " + grid.file());
         }
-        if (protection.getFunctionImplementation() instanceof RecentlyActiveSplitBrainProtectionFunction function) {
-            judgeLease(path, prefix, function.getHeartbeatToleranceMillis(), map, silentSeconds, unsafe);
+        OptionalInt tolerance = RecentlyHeard.toleranceMillisOf(protection.getFunctionImplementation());
+        if (tolerance.isPresent()) {
+            judgeLease(path, prefix, tolerance.getAsInt(), map, silentSeconds, unsafe);
         } else {
             unsafe.add(path + "recently-active-split-brain-protection is missing: a member that hears nobody must"
                     + " refuse within its heartbeat-tolerance-millis");

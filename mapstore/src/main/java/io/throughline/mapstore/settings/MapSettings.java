@@ -1,7 +1,10 @@
 package io.throughline.mapstore.settings;
 
+import com.hazelcast.config.CacheDeserializedValues;
+import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
+import io.throughline.mapstore.config.GridMapConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +30,13 @@ final class MapSettings {
         this.prefix = "map." + map.getName() + "."; // which may be a pattern's
     }
 
-    static Verdict judge(MapConfig map, Duration overlay) {
+    static Verdict judge(MapConfig map, GridMapConfig formats, Duration overlay) {
         MapSettings settings = new MapSettings(map, overlay);
         settings.judgeStore(map.getMapStoreConfig());
         settings.judgeMemory();
         settings.judgeReads();
+        settings.judgeFormats(formats);
+        settings.judgeExpiry(formats);
         return new Verdict(settings.unsafe, settings.questionable);
     }
 
@@ -84,12 +89,57 @@ final class MapSettings {
                     "none",
                     "its invalidations come late, so a read may miss an acknowledged write");
         }
-        if (map.getPartitioningStrategyConfig() != null
-                || !map.getPartitioningAttributeConfigs().isEmpty()) {
-            refuse("partition-strategy", "set", "none", "the shard of a key is found by its whole key");
-        }
         if (map.isReadBackupData()) {
             question("read-backup-data", true, "false", "a member may serve its backup of an entry that has moved on");
+        }
+    }
+
+    private void judgeExpiry(GridMapConfig stored) {
+        if (stored.rowsExpire() && map.getMaxIdleSeconds() > 0) {
+            refuse(
+                    "max-idle-seconds",
+                    map.getMaxIdleSeconds(),
+                    "0",
+                    "with entry-ttl: row only a time to live ends an entry, so idle entries would stay (docs/expiry.md)");
+        }
+        if (stored.keepsEntries() && map.getMaxIdleSeconds() > 0) {
+            refuse("max-idle-seconds", map.getMaxIdleSeconds(), "0", "keep-for would have no effect");
+        }
+        if (stored.keepsEntries() && map.getInMemoryFormat() == InMemoryFormat.OBJECT) {
+            refuse(
+                    "in-memory-format",
+                    "OBJECT",
+                    "BINARY",
+                    "the heap limits cannot count objects, so keep-for would fill the heap");
+        }
+    }
+
+    private void judgeFormats(GridMapConfig formats) {
+        boolean strategy = map.getPartitioningStrategyConfig() != null
+                || !map.getPartitioningAttributeConfigs().isEmpty();
+        if (strategy && !formats.hasSerializedKeys()) {
+            refuse(
+                    "partition-strategy",
+                    "set",
+                    "none",
+                    "the shard of a key is found by its whole key, unless key-format is any");
+        }
+        if (!formats.isSerialized()) {
+            return;
+        }
+        String why = "with the format any, a put of a class that the member lacks would fail after its row was stored";
+        if (map.getInMemoryFormat() == InMemoryFormat.OBJECT) {
+            refuse("in-memory-format", "OBJECT", "BINARY", why);
+        }
+        if (map.getCacheDeserializedValues() == CacheDeserializedValues.ALWAYS) {
+            refuse("cache-deserialized-values", "ALWAYS", "NEVER", why);
+        }
+    }
+
+    /** By default, Hazelcast deserializes every value as soon as a map has an index, and a failure of that fails the put. */
+    static void keepSerialized(MapConfig map) {
+        if (map.getCacheDeserializedValues() == CacheDeserializedValues.INDEX_ONLY) {
+            map.setCacheDeserializedValues(CacheDeserializedValues.NEVER);
         }
     }
 

@@ -25,8 +25,11 @@ public enum FailureKind {
     /** read-only (a standby), transaction rollback, out of resources, lock not available, operator, system error. */
     private static final Set<String> PASSING_CLASSES = Set.of("25", "40", "53", "55", "57", "58");
 
-    /** Those of them that can strike any statement, also the one behind a COMMIT. */
-    private static final Set<String> ANYWHERE = Set.of("53", "55", "57", "58");
+    /**
+     * The server lacks a prepared statement of this connection, or has one already that the connection never made: a pooler has
+     * swapped the session. The connection is discarded like a lost one, and the next connect names the pooler.
+     */
+    private static final Set<String> SESSION_SWAPPED = Set.of("26000", "42P05");
 
     /**
      * Of a statement, or of several that end with their COMMIT.
@@ -45,20 +48,31 @@ public enum FailureKind {
     }
 
     /**
-     * Of a transaction that was sent together with its COMMIT and a statement behind that.
+     * Classifies the failure of a transaction that was sent together with its COMMIT and a statement behind that.
+     *
+     * <p>The SQLState doesn't say which statement failed, and the one behind the COMMIT can fail with any state. The only proof that
+     * nothing was stored is a transaction that the server still holds open as failed. Writes check their deferred constraints before
+     * the COMMIT, so that a row at fault always leaves that proof.
      *
      * @param open whether the server still has the transaction open, as a failed one: then the COMMIT has not run
      */
     public static FailureKind ofWrite(SQLException failure, boolean open) {
-        FailureKind kind = of(failure);
-        return kind == NOT_STORED
-                        && !open
-                        && ANYWHERE.contains(failure.getSQLState().substring(0, 2))
-                ? MAYBE_STORED
-                : kind;
+        return open ? of(failure) : MAYBE_STORED;
+    }
+
+    /**
+     * Tells whether a statement on a user's table has failed for good. 55000 is "object not in prerequisite state". It passes if a server
+     * has become a standby, and stays if the table lacks a replica identity or a materialized view has no data.
+     */
+    public static boolean isOfUserTable(SQLException failure, FailureKind kind) {
+        return kind == ROW || (kind == NOT_STORED && "55000".equals(failure.getSQLState()));
     }
 
     private static boolean answerLost(@Nullable String state) {
-        return state == null || state.startsWith("08") || state.startsWith("XX") || ANSWER_LOST.contains(state);
+        return state == null
+                || state.startsWith("08")
+                || state.startsWith("XX")
+                || ANSWER_LOST.contains(state)
+                || SESSION_SWAPPED.contains(state);
     }
 }

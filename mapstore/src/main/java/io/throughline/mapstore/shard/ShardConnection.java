@@ -17,11 +17,16 @@ public final class ShardConnection implements AutoCloseable {
 
     private final Connection connection;
     private final ShardPool pool;
+
+    /** Kept from the start: after an error for which the pool evicts the connection, it can't be unwrapped any more. */
+    private final PGConnection driver;
+
     private final int pid;
 
     ShardConnection(Connection connection, ShardPool pool) throws SQLException {
         this.connection = connection;
-        this.pid = connection.unwrap(PGConnection.class).getBackendPID();
+        this.driver = connection.unwrap(PGConnection.class);
+        this.pid = driver.getBackendPID();
         this.pool = pool;
     }
 
@@ -54,18 +59,14 @@ public final class ShardConnection implements AutoCloseable {
 
     /** What became of a write that failed on this connection. To be asked before anything else is sent on it. */
     public FailureKind kindOf(SQLException failure) {
-        return FailureKind.ofWrite(failure, hasFailedTransaction());
+        boolean open = driver instanceof PgConnection known && known.getTransactionState() == TransactionState.FAILED;
+        return FailureKind.ofWrite(failure, open);
     }
 
-    private boolean hasFailedTransaction() {
-        try {
-            return connection.unwrap(PgConnection.class).getTransactionState() == TransactionState.FAILED;
-        } catch (SQLException closed) {
-            return false;
-        }
-    }
-
-    /** The process at the other end. */
+    /**
+     * The process at the other end. A pooler invents this number, so ending that process does nothing there. The pooler itself closes
+     * a busy server connection when its client has gone, and an idle one may serve another client by then.
+     */
     public int backendPid() {
         return pid;
     }

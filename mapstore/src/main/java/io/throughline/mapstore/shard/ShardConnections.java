@@ -5,7 +5,8 @@ import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.nio.file.Path;
-import java.util.List;
+import java.time.Duration;
+import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
@@ -16,53 +17,49 @@ import org.postgresql.ds.PGSimpleDataSource;
 public record ShardConnections(
         String database, Credentials credentials, ConnectionsConfig connections, String applicationName) {
 
-    // The driver remembers for the whole JVM which hosts failed and which were standbys. Without that memory a machine
-    // that is gone costs each new connection its connect-timeout; with the driver's ten seconds a host that came back,
-    // or was promoted, is passed over for longer than a failover takes. A stale memory costs one failed connect
-    // (SQLState 08001) that the next one doesn't repeat.
-    private static final int HOST_MEMORY_SECONDS = 2;
-
-    private static final int STANDBY_PATIENCE_SECONDS = 1;
+    private static final Duration STANDBY_PATIENCE = Duration.ofSeconds(1);
 
     /** Each connection that it opens is to the host that is primary then. Opens none itself. */
-    public PGSimpleDataSource primaryOf(ShardConfig shard) {
-        PGSimpleDataSource source = source(shard.hosts());
-        source.setTargetServerType("primary");
-        return source;
+    public ShardPrimary primaryOf(ShardConfig shard) {
+        return new ShardPrimary(shard, this::host);
     }
 
     /** To this one host, be it primary or standby. Opens no connection itself. */
-    public PGSimpleDataSource host(HostAndPort host) {
-        return source(List.of(host));
+    public DataSource host(HostAndPort host) {
+        return source(host, "any", connections.socketTimeout());
     }
 
     /** To this host while it is a standby; else it opens none. Whoever reads there has the primary to go to, and doesn't wait for long. */
-    public PGSimpleDataSource standbyAt(HostAndPort host) {
-        PGSimpleDataSource source = host(host);
-        source.setTargetServerType("secondary");
-        source.setSocketTimeout(STANDBY_PATIENCE_SECONDS);
-        return source;
+    public DataSource standbyAt(HostAndPort host) {
+        return source(host, "secondary", STANDBY_PATIENCE);
     }
 
-    private PGSimpleDataSource source(List<HostAndPort> hosts) {
-        PGSimpleDataSource source = new ShardDataSource();
-        source.setServerNames(hosts.stream().map(HostAndPort::host).toArray(String[]::new));
-        source.setPortNumbers(hosts.stream().mapToInt(HostAndPort::port).toArray());
-        source.setDatabaseName(database);
-        source.setUser(credentials.user());
-        source.setPassword(credentials.password().value());
-        source.setApplicationName(applicationName);
-        source.setHostRecheckSeconds(HOST_MEMORY_SECONDS);
-        source.setConnectTimeout((int) connections.connectTimeout().toSeconds());
-        source.setSslResponseTimeout((int) connections.connectTimeout().toMillis());
-        source.setSocketTimeout((int) connections.socketTimeout().toSeconds());
-        source.setTcpKeepAlive(true);
-        source.setSocketFactory(LingeringSocketFactory.class.getName());
-        source.setSslMode(connections.tls().sslmode());
+    private DataSource source(HostAndPort host, String serverType, Duration socketTimeout) {
+        PGSimpleDataSource driver = new PGSimpleDataSource();
+        driver.setServerNames(new String[] {host.hostInUrl()});
+        driver.setPortNumbers(new int[] {host.port()});
+        driver.setTargetServerType(serverType);
+        driver.setDatabaseName(database);
+        driver.setApplicationName(applicationName);
+        driver.setConnectTimeout((int) connections.connectTimeout().toSeconds());
+        driver.setSslResponseTimeout((int) connections.connectTimeout().toMillis());
+        driver.setSocketTimeout((int) loginPatience(socketTimeout).toSeconds());
+        driver.setTcpKeepAlive(true);
+        driver.setSocketFactory(LingeringSocketFactory.class.getName());
+        driver.setSslMode(connections.tls().sslmode());
         Path rootCertificate = connections.rootCertificate();
         if (rootCertificate != null) {
-            source.setSslRootCert(rootCertificate.toString());
+            driver.setSslRootCert(rootCertificate.toString());
         }
-        return source;
+        return new ShardDataSource(driver, credentials, socketTimeout);
+    }
+
+    /**
+     * The kernel of a frozen server still accepts connections, so only the socket timeout ends a login there. A migration's socket
+     * timeout is made for slow statements, and is far too long for that.
+     */
+    private Duration loginPatience(Duration socketTimeout) {
+        Duration longest = connections.connectTimeout().multipliedBy(3);
+        return socketTimeout.compareTo(longest) < 0 ? socketTimeout : longest;
     }
 }

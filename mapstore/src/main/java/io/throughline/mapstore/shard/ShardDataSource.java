@@ -1,16 +1,18 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.internal.SessionSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * Opens connections whose server notices within ten seconds that this side is gone, as soon as the cluster notices it. As Linux has
  * it that takes two hours, for which a member that lost its power holds its writer's row, and everyone waits who has to fence it.
  */
-final class ShardDataSource extends PGSimpleDataSource {
+final class ShardDataSource implements ConnectionSource {
 
     /**
      * In a statement of its own, as a pooler in between refuses start parameters that it doesn't know. What is stricter stays, 0
@@ -20,6 +22,9 @@ final class ShardDataSource extends PGSimpleDataSource {
      * <p>PostgreSQL would plan a look for {@code key = ANY (…)} anew each time, which takes longer than the look, as it expects more of
      * a plan that knows the keys. A plan that stays is made while a table may still be small, and must not read it whole once it has grown.
      * What can only be read whole then counts as dear enough to be compiled, but isn't.
+     *
+     * <p>With row_security off, a statement that a policy would filter fails instead of missing rows in silence. The guards around a
+     * write need a new snapshot for each statement, whatever isolation level the role or the database prefers.
      */
     private static final String SESSION = """
             SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
@@ -27,13 +32,27 @@ final class ShardDataSource extends PGSimpleDataSource {
                          ('tcp_user_timeout', 10000)) AS session (name, own)
             UNION ALL SELECT set_config(name, own, false)
             FROM (VALUES ('client_min_messages', 'warning'), ('plan_cache_mode', 'force_generic_plan'),
-                         ('enable_seqscan', 'off'), ('jit', 'off')) AS session (name, own)""";
+                         ('enable_seqscan', 'off'), ('jit', 'off'), ('row_security', 'off'),
+                         ('default_transaction_isolation', 'read committed')) AS session (name, own)""";
+
+    private final PGSimpleDataSource driver;
+    private final Credentials credentials;
+    private final Duration socketTimeout;
+
+    /** @param socketTimeout replaces the driver's own once the session is set up */
+    ShardDataSource(PGSimpleDataSource driver, Credentials credentials, Duration socketTimeout) {
+        this.driver = driver;
+        this.credentials = credentials;
+        this.socketTimeout = socketTimeout;
+    }
 
     @Override
-    public Connection getConnection(@Nullable String user, @Nullable String password) throws SQLException {
-        Connection connection = super.getConnection(user, password);
+    public Connection getConnection() throws SQLException {
+        Connection connection = Pooler.connect(
+                driver, credentials.user(), credentials.password().current());
         try (Statement statement = connection.createStatement()) {
-            statement.execute(SESSION);
+            statement.execute(SESSION + ";\n" + SessionSettings.OF_DOCUMENTS);
+            connection.setNetworkTimeout(Runnable::run, (int) socketTimeout.toMillis());
             return connection;
         } catch (SQLException e) {
             connection.close();

@@ -1,29 +1,41 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.ShardReport;
+import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.mapstore.internal.ShardReport.Standby;
 import io.throughline.mapstore.internal.ShardReport.Writer;
+import io.throughline.mapstore.shard.Receivers.Receiver;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Timestamp;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.jdbc.PgConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Asks a shard's primary who follows it and who writes to it. Takes at most the pool's patience and two socket timeouts. */
+/**
+ * Asks a shard's primary who follows it and who writes to it. A managed server may refuse the questions about replication. The report
+ * then goes without those answers.
+ */
 public final class ShardLook {
 
-    /** Whoever isn't in pg_read_all_stats sees rows without a sync_state. */
-    private static final String STANDBYS = """
-            SELECT application_name, state = 'streaming', sync_state,
-                   coalesce(pg_wal_lsn_diff(pg_current_wal_lsn(), flush_lsn), 0)::bigint,
-                   coalesce(pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn), 0)::bigint
-            FROM pg_stat_replication
-            WHERE sync_state IS NOT NULL AND application_name <> 'pg_basebackup'
-            ORDER BY 1""";
+    private static final Logger log = LoggerFactory.getLogger(ShardLook.class);
+
+    private static final String SEES_REPLICATION = "SELECT pg_has_role('pg_read_all_stats', 'usage')";
+
+    private static final String LAGS = """
+            SELECT pid, greatest(pg_current_wal_lsn() - flush_lsn, 0)::bigint, greatest(pg_current_wal_lsn() - replay_lsn, 0)::bigint
+            FROM pg_stat_replication""";
 
     private static final String WRITERS = """
             SELECT address, fenced_at, fenced_by = member
@@ -32,34 +44,80 @@ public final class ShardLook {
             ORDER BY fenced_at DESC NULLS FIRST, address
             LIMIT 200""";
 
+    private record Lag(long missingBytes, long lagBytes) {
+        static final Lag UNKNOWN = new Lag(-1, -1);
+    }
+
     private ShardLook() {}
 
     /** @throws SQLException if no primary answers */
-    public static ShardReport of(ShardPool pool) throws SQLException {
+    public static ShardReport of(ShardConfig shard, ShardPool pool, StandbyAddresses addresses) throws SQLException {
+        String primary;
+        Optional<List<Receiver>> receivers;
+        Map<Integer, Lag> lags;
+        List<Writer> writers;
         try (ShardConnection connection = pool.connect()) {
             Connection jdbc = connection.jdbc();
-            String primary = jdbc.unwrap(PgConnection.class)
+            primary = jdbc.unwrap(PgConnection.class)
                     .getQueryExecutor()
                     .getHostSpec()
                     .toString();
-            return new ShardReport(pool.shard(), primary, standbys(jdbc), writers(jdbc));
+            receivers = receivers(jdbc);
+            lags = receivers.orElse(List.of()).isEmpty() ? Map.of() : lags(jdbc);
+            // This comes last, because it throws if one of the questions before it failed for a lost connection.
+            writers = writers(jdbc);
+        }
+        // The pool has its connection back before other hosts are asked, which may take long.
+        List<Receiver> all = receivers.orElse(List.of());
+        List<Receiver> standbys = all.stream().filter(Receiver::standby).toList();
+        Function<Receiver, String> addressOf = addresses.of(shard, primary, standbys);
+        return new ShardReport(
+                shard.name(),
+                primary,
+                receivers.isPresent(),
+                standbys.stream()
+                        .map(each -> standby(each, addressOf.apply(each), lags.getOrDefault(each.pid(), Lag.UNKNOWN)))
+                        .toList(),
+                all.stream()
+                        .filter(each -> !each.standby())
+                        .map(ShardLook::otherReceiver)
+                        .toList(),
+                writers);
+    }
+
+    private static Standby standby(Receiver receiver, String address, Lag lag) {
+        return new Standby(
+                receiver.name(), address, receiver.streaming(), receiver.sync(), lag.missingBytes(), lag.lagBytes());
+    }
+
+    private static OtherReceiver otherReceiver(Receiver receiver) {
+        String kind = receiver.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return new OtherReceiver(receiver.name(), receiver.address(), kind, receiver.sync());
+    }
+
+    /** Returns nothing if the role may not see them. */
+    private static Optional<List<Receiver>> receivers(Connection connection) {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(SEES_REPLICATION)) {
+            return row.next() && row.getBoolean(1) ? Optional.of(Receivers.of(connection)) : Optional.empty();
+        } catch (SQLException e) {
+            log.debug("the primary does not list the receivers of its WAL", e);
+            return Optional.empty();
         }
     }
 
-    private static List<Standby> standbys(Connection connection) throws SQLException {
-        List<Standby> standbys = new ArrayList<>();
+    /** Returns the lags by the pid of each receiver's sender, or none where WAL functions raise errors, as on Aurora. */
+    private static Map<Integer, Lag> lags(Connection connection) {
+        Map<Integer, Lag> lags = new HashMap<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(STANDBYS)) {
+                ResultSet rows = statement.executeQuery(LAGS)) {
             while (rows.next()) {
-                standbys.add(new Standby(
-                        rows.getString(1),
-                        rows.getBoolean(2),
-                        rows.getString(3),
-                        Math.max(0, rows.getLong(4)),
-                        Math.max(0, rows.getLong(5))));
+                lags.put(rows.getInt(1), new Lag(rows.getLong(2), rows.getLong(3)));
             }
+        } catch (SQLException e) {
+            log.debug("the primary does not tell its WAL position", e);
         }
-        return standbys;
+        return lags;
     }
 
     private static List<Writer> writers(Connection connection) throws SQLException {

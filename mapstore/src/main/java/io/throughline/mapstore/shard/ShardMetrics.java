@@ -26,6 +26,7 @@ public final class ShardMetrics {
     private final Counter refreshesDropped;
     private final Counter retries;
     private final Counter degraded;
+    private final Counter expired;
 
     public ShardMetrics(MeterRegistry meters, String shard) {
         this.meters = meters;
@@ -64,6 +65,10 @@ public final class ShardMetrics {
         this.refreshesDropped = refreshes("dropped");
         this.degraded = Counter.builder("throughline.batch.degraded")
                 .description("Batches committed without synchronous replication")
+                .tags(tags)
+                .register(meters);
+        this.expired = Counter.builder("throughline.rows.expired")
+                .description("Entries that were removed from their rows because their time to live had ended")
                 .tags(tags)
                 .register(meters);
         this.retries = Counter.builder("throughline.batch.retries")
@@ -114,6 +119,10 @@ public final class ShardMetrics {
     /** A batch was committed while synchronous replication was not in force. */
     public void degraded() {
         degraded.increment();
+    }
+
+    public void expired(int rows) {
+        expired.increment(rows);
     }
 
     public void retried() {

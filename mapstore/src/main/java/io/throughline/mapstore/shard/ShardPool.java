@@ -7,6 +7,7 @@ import com.zaxxer.hikari.metrics.micrometer.MicrometerMetricsTrackerFactory;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class ShardPool implements AutoCloseable {
     private static final String SHORT_LOCK_WAIT = "SET lock_timeout = '100ms'";
 
     private final String shard;
+    private final PersistentSource source;
     private final HikariDataSource pool;
 
     /**
@@ -32,14 +34,27 @@ public final class ShardPool implements AutoCloseable {
      * @param patience how long {@link #connect} waits for one
      */
     public ShardPool(String shard, DataSource primary, int idle, int size, Duration patience, MeterRegistry meters) {
+        this(shard, primary, idle, size, patience, meters, "");
+    }
+
+    /** @param session SQL that each new connection runs */
+    public ShardPool(
+            String shard,
+            DataSource primary,
+            int idle,
+            int size,
+            Duration patience,
+            MeterRegistry meters,
+            String session) {
         this.shard = shard;
+        this.source = new PersistentSource(primary);
         HikariConfig config = new HikariConfig();
         config.setPoolName(freeName(shard, meters));
-        config.setDataSource(primary);
+        config.setDataSource(source);
         config.setMaximumPoolSize(size);
         config.setMinimumIdle(idle);
         config.setConnectionTimeout(patience.toMillis());
-        config.setConnectionInitSql(SHORT_LOCK_WAIT);
+        config.setConnectionInitSql(SHORT_LOCK_WAIT + ";" + session);
         config.setValidationTimeout(Math.min(patience.toMillis(), 1_000));
         // A shard that is down must not keep its member from starting to serve the others.
         config.setInitializationFailTimeout(-1);
@@ -65,11 +80,30 @@ public final class ShardPool implements AutoCloseable {
 
     /** @throws SQLException if no connection to a primary is to be had within the pool's patience */
     public ShardConnection connect() throws SQLException {
-        return new ShardConnection(pool.getConnection(), this);
+        try {
+            return new ShardConnection(pool.getConnection(), this);
+        } catch (SQLTransientConnectionException timeout) {
+            renewIfIdleAreDead();
+            SQLException reason = source.failure();
+            throw reason == null
+                    ? timeout
+                    : new SQLTransientConnectionException(timeout.getMessage(), reason.getSQLState(), reason);
+        }
+    }
+
+    /**
+     * If a caller timed out although connections are idle, its time went into testing dead ones. The others lead to the same silent
+     * host, and each would take another second.
+     */
+    private void renewIfIdleAreDead() {
+        @Nullable HikariPoolMXBean connections = pool.getHikariPoolMXBean();
+        if (connections != null && connections.getIdleConnections() > 0) {
+            connections.softEvictConnections();
+        }
     }
 
     /** Closes the connections that are idle now, and the others when they come back: they lead to a lost primary. */
-    void renewAll() {
+    public void renewAll() {
         @Nullable HikariPoolMXBean connections = pool.getHikariPoolMXBean();
         if (connections != null) {
             connections.softEvictConnections();
@@ -82,6 +116,7 @@ public final class ShardPool implements AutoCloseable {
 
     @Override
     public void close() {
+        source.close();
         pool.close();
     }
 }

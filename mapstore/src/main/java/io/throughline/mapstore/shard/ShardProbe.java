@@ -1,51 +1,49 @@
 package io.throughline.mapstore.shard;
 
+import static java.util.stream.Collectors.joining;
+
 import io.throughline.mapstore.ShardHealth;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.shard.Receivers.Receiver;
+import io.throughline.mapstore.shard.ShardFault.Effect;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.postgresql.jdbc.PgConnection;
 
-/** Asks a shard how it is. Takes at most the pool's patience and one socket timeout. */
+/** Asks a shard whether it takes writes, and whether they are safe. Takes at most the pool's patience and two socket timeouts. */
 public final class ShardProbe {
 
     /**
-     * {@code pg_stat_replication} shows its columns to members of pg_read_all_stats only.
-     *
-     * <p>While a standby is being cloned, pg_basebackup takes the WAL by a temporary slot, and so counts for the quorum under the
-     * standby's name. A copy that is not whole can't take over. A receiver's own temporary slot (wal_receiver_create_temp_slot) is
-     * a standby's.
+     * The parameter lists the maps' schemas. The tables are looked up in the catalog, because a cast to regclass fails for a table that
+     * has not been made yet. Only the leaves of a partitioned table hold rows.
      */
     private static final String STATE = """
-            WITH standby AS (
-                SELECT sync_state FROM pg_stat_replication AS sender
-                WHERE state = 'streaming' AND NOT EXISTS (
-                    SELECT FROM pg_replication_slots AS slot
-                    WHERE slot.active_pid = sender.pid AND slot.temporary AND slot.slot_name !~ '^pg_walreceiver_'))
+            WITH own AS (
+                SELECT class.oid FROM pg_class AS class JOIN pg_namespace AS schema ON schema.oid = class.relnamespace
+                WHERE (class.relname = 'entries' AND schema.nspname = ANY (?::name[]))
+                   OR (class.relname IN ('grid', 'shard_map', 'writer', 'writer_seen') AND schema.nspname = 'throughline'))
             SELECT current_setting('transaction_read_only') = 'on',
                    current_setting('synchronous_standby_names'),
-                   (SELECT count(*) FROM standby),
-                   (SELECT count(*) FROM standby WHERE sync_state IN ('sync', 'quorum')),
+                   current_setting('synchronous_commit'),
+                   current_setting('fsync') = 'on',
                    pg_has_role('pg_read_all_stats', 'usage'),
-                   current_setting('synchronous_commit')""";
-
-    /** With which a commit waits until standbys have flushed it. */
-    private static final Set<String> DURABLE = Set.of("on", "remote_apply");
-
-    /** {@code ANY 1 (…)}, {@code FIRST 2 (…)}, {@code 2 (…)}; a plain list of names stands for one. */
-    private static final Pattern QUORUM =
-            Pattern.compile("^\\s*(?:(?:ANY|FIRST)\\s+)?(\\d+)\\s*\\(.*", Pattern.CASE_INSENSITIVE);
+                   ARRAY(SELECT class.oid::regclass::text
+                         FROM own LEFT JOIN pg_partition_tree(own.oid) AS part ON true
+                         JOIN pg_class AS class ON class.oid = coalesce(part.relid, own.oid)
+                         WHERE class.relkind = 'r' AND class.relpersistence <> 'p' ORDER BY 1),
+                   ARRAY(SELECT oid::regclass::text FROM own WHERE row_security_active(oid) ORDER BY 1)""";
 
     private ShardProbe() {}
 
-    public static ShardHealth of(ShardPool pool) {
+    public static ShardHealth of(ShardPool pool, GridConfig config) {
         try (ShardConnection connection = pool.connect()) {
-            return of(pool.shard(), connection.jdbc());
+            return of(pool.shard(), connection.jdbc(), config);
         } catch (SQLException e) {
             return new ShardHealth(pool.shard(), false, "", 0, 0, "no primary answers" + cause(e));
         }
@@ -62,47 +60,49 @@ public final class ShardProbe {
         return told;
     }
 
-    /** @param connection to its primary */
-    public static ShardHealth of(String shard, Connection connection) throws SQLException {
+    /** @param connection to its primary, with the members' role */
+    public static ShardHealth of(String shard, Connection connection, GridConfig config) throws SQLException {
         String primary = connection
                 .unwrap(PgConnection.class)
                 .getQueryExecutor()
                 .getHostSpec()
                 .toString();
-        // Asked each second by every member, so the server is to plan it once.
-        try (PreparedStatement statement = connection.prepareStatement(STATE);
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            int streaming = row.getInt(3);
-            int synchronous = row.getInt(4);
-            String reason = row.getBoolean(1)
-                    ? "its primary is read-only"
-                    : row.getBoolean(5)
-                            ? quorumFault(row.getString(2), row.getString(6), synchronous)
-                            : "its replication can't be seen: GRANT pg_read_all_stats TO the member's role";
-            return new ShardHealth(shard, reason.isEmpty(), primary, synchronous, streaming, reason);
-        }
+        PrimaryState state = state(connection, config);
+        List<ShardFault> faults = state.faults(config.durability(), config.acknowledgesDegraded());
+        return new ShardHealth(
+                shard,
+                faults.stream().noneMatch(fault -> fault.effect() == Effect.NOT_TAKEN),
+                primary,
+                state.synchronousStandbys(),
+                state.streamingStandbys(),
+                faults.stream().map(ShardFault::text).collect(joining(". ")));
     }
 
-    /** Why a commit would wait or be kept by the primary alone; empty where it would not. */
-    static String quorumFault(String synchronousStandbyNames, String synchronousCommit, int synchronous) {
-        if (!DURABLE.contains(synchronousCommit)) {
-            return "synchronous_commit is " + synchronousCommit + ": its commits wait for no standby's disk";
-        }
-        int needed = quorum(synchronousStandbyNames);
-        if (needed == 0) {
-            return "synchronous_standby_names is empty: its writes are on one machine only";
-        }
-        return synchronous >= needed
-                ? ""
-                : "a commit needs " + needed + " synchronous standby(s), and " + synchronous + " are connected";
+    /** @param primary with the members' role */
+    public static List<ShardFault> faults(Connection primary, GridConfig config) throws SQLException {
+        return state(primary, config).faults(config.durability(), config.acknowledgesDegraded());
     }
 
-    static int quorum(String synchronousStandbyNames) {
-        if (synchronousStandbyNames.isBlank()) {
-            return 0;
+    private static PrimaryState state(Connection primary, GridConfig config) throws SQLException {
+        // A provider may not implement PostgreSQL's own replication, and the functions that report on it may fail
+        // there.
+        List<Receiver> receivers = config.durability() == Durability.STANDBYS ? Receivers.of(primary) : List.of();
+        Object[] schemas = config.tables().stream().map(GridMapConfig::schema).toArray(String[]::new);
+        // Every member asks each second, so the server is to plan it once.
+        try (PreparedStatement statement = primary.prepareStatement(STATE)) {
+            statement.setArray(1, primary.createArrayOf("text", schemas));
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return new PrimaryState(
+                        row.getBoolean(1),
+                        row.getString(2),
+                        row.getString(3),
+                        row.getBoolean(4),
+                        row.getBoolean(5),
+                        receivers,
+                        List.of((String[]) row.getArray(6).getArray()),
+                        List.of((String[]) row.getArray(7).getArray()));
+            }
         }
-        Matcher matcher = QUORUM.matcher(synchronousStandbyNames);
-        return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 1;
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.statement;
 
+import io.throughline.mapstore.table.RowGuard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param column the row's value now; null where there is none
  * @param attempts the operations that the row remembers, the newest first: each one's id, and when it was taken
  * @param now milliseconds since 1970, on the shard's clock
- * @param guarded whether synchronous replication was in force while it ran
- * @param replicated whether it was in force after the commit
- * @param warned whether the commit's wait for the standbys was cancelled
+ * @param obstacle why the row would not be durable
+ * @param intercepted whether the table has a trigger or a rule that can skip or change a write
+ * @param durable whether the commit is as durable as promised
  */
 public record DirectReply(
         boolean taken,
@@ -21,9 +22,9 @@ public record DirectReply(
         @Nullable Object column,
         List<Long> attempts,
         long now,
-        boolean guarded,
-        boolean replicated,
-        boolean warned) {
+        Obstacle obstacle,
+        boolean intercepted,
+        boolean durable) {
 
     public DirectReply {
         attempts = List.copyOf(attempts);
@@ -32,9 +33,5 @@ public record DirectReply(
     /** Whether the row remembers as much as it can, so that something may have been forgotten. */
     public boolean remembersAllItCan() {
         return attempts.size() == RowGuard.REMEMBERED;
-    }
-
-    public boolean onQuorum() {
-        return replicated && !warned;
     }
 }

@@ -1,6 +1,9 @@
 package io.throughline.mapstore.statement;
 
-import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.TimeToLive;
+import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterRow;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
@@ -12,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Reads the rows of many keys of one table, and the reader's own row as a writer in the same snapshot. */
-public record LoadStatement(MapTable table) {
+public record LoadStatement(Table table) {
 
     /**
-     * @param columns the {@code value} column of each key that has one: a {@code byte[]} for bytea, else a {@code String}
+     * @param columns the value's column for each key that has a value
      * @param sizes the size in bytes of each key's value, also of those that were too large to be among the columns
+     * @param ttls the milliseconds that each entry with an end had left when the query began
      */
-    public record Reply(WriterRow writer, Map<String, Object> columns, Map<String, Integer> sizes) {
+    public record Reply(WriterRow writer, Map<Key, Object> columns, Map<Key, Integer> sizes, Map<Key, Long> ttls) {
 
         /** Whether the rows may be used: a fenced member, or an older epoch, must not fill the cache. */
         public boolean valid(WriterStamp stamp) {
@@ -27,41 +31,64 @@ public record LoadStatement(MapTable table) {
 
         /** With the rows of other keys, which were read later. */
         public Reply and(Reply later) {
-            Map<String, Object> all = new HashMap<>(columns);
+            Map<Key, Object> all = new HashMap<>(columns);
             all.putAll(later.columns);
-            Map<String, Integer> allSizes = new HashMap<>(sizes);
+            Map<Key, Integer> allSizes = new HashMap<>(sizes);
             allSizes.putAll(later.sizes);
-            return new Reply(later.writer, all, allSizes);
+            Map<Key, Long> allTtls = new HashMap<>(ttls);
+            allTtls.putAll(later.ttls);
+            return new Reply(later.writer, all, allSizes, allTtls);
         }
     }
 
     /** @param largest of a value with more bytes than this, only the size is read */
-    public Reply execute(Connection connection, WriterStamp stamp, List<String> keys, int largest) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(table.select())) {
-            statement.setInt(1, largest);
-            statement.setArray(2, connection.createArrayOf("text", keys.toArray(String[]::new)));
-            statement.setObject(3, stamp.member());
-            try (ResultSet rows = statement.executeQuery()) {
-                return reply(rows);
-            }
+    public Reply execute(Connection connection, WriterStamp stamp, List<Key> keys, int largest) throws SQLException {
+        try (PreparedStatement statement = withWriter(table.reads().withSizes(keys), "", stamp, largest)
+                        .prepare(connection);
+                ResultSet rows = statement.executeQuery()) {
+            return reply(rows);
         }
+    }
+
+    /**
+     * Joins the rows to the writer's state. If no key has a row, the state comes in a row without a key. {@code OFFSET 0} keeps PostgreSQL
+     * from computing a value's size twice.
+     *
+     * @param condition empty, or SQL that starts with AND. If it is false, not even the writer's state is returned.
+     */
+    Sql withWriter(Sql rows, String condition, WriterStamp stamp, int largest) {
+        return Sql.of(
+                        "SELECT row.key, CASE WHEN row.bytes <= ? THEN row.value END, writer.epoch, writer.fenced, row.bytes"
+                                + (table.config().rowsExpire() ? ", row.ttl\n" : "\n")
+                                + "FROM throughline.writer AS writer LEFT JOIN LATERAL (" + rows.text()
+                                + " OFFSET 0) AS row ON true\n"
+                                + "WHERE writer.member = ?" + condition)
+                .with(largest)
+                .withParametersOf(rows)
+                .with(stamp.member());
     }
 
     Reply reply(ResultSet rows) throws SQLException {
         WriterRow writer = WriterRow.MISSING;
-        Map<String, Object> columns = new HashMap<>();
-        Map<String, Integer> sizes = new HashMap<>();
+        Map<Key, Object> columns = new HashMap<>();
+        Map<Key, Integer> sizes = new HashMap<>();
+        Map<Key, Long> ttls = new HashMap<>();
         while (rows.next()) {
             writer = new WriterRow(rows.getLong(3), rows.getBoolean(4));
-            String key = rows.getString(1);
+            Key key = table.keyType().read(rows, 1);
             if (key != null) {
-                sizes.put(key, rows.getInt(5));
-                Object column = table.format() == ValueFormat.BINARY ? rows.getBytes(2) : rows.getString(2);
+                if (sizes.put(key, rows.getInt(5)) != null) {
+                    throw table.foundTwice(key);
+                }
+                if (table.config().rowsExpire() && TimeToLive.ofHazelcast(rows.getLong(6)) != TimeToLive.NONE) {
+                    ttls.put(key, rows.getLong(6));
+                }
+                Object column = table.valueType().column().read(rows, 2);
                 if (column != null) {
                     columns.put(key, column);
                 }
             }
         }
-        return new Reply(writer, columns, sizes);
+        return new Reply(writer, columns, sizes, ttls);
     }
 }

@@ -1,11 +1,16 @@
 package io.throughline.mapstore.statement;
 
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Reads rows on a standby as its primary showed them at a certain moment, or not at all. Of those that it leaves out the primary has to
@@ -14,7 +19,7 @@ import java.util.List;
  * <p>First it is looked whether the standby has replayed enough, then it is read: two statements in one round trip, each with a snapshot
  * of its own. In a single statement the snapshot is older than the position that is looked at, and can lack what that has.
  */
-public record StandbyLoadStatement(MapTable table) {
+public record StandbyLoadStatement(Table table) {
 
     /**
      * Of its timeline a standby tells everyone what its control file has, which is behind until a restartpoint at the latest, and
@@ -34,51 +39,58 @@ public record StandbyLoadStatement(MapTable table) {
      * @param behind bytes of the primary's log that it had still to replay
      * @param rows not valid where it isn't fresh
      */
-    public record Reply(boolean standby, long behind, boolean fresh, LoadStatement.Reply rows) {}
+    public record Reply<T>(boolean standby, long behind, boolean fresh, T rows) {}
+
+    @FunctionalInterface
+    private interface Reader<T> {
+        T read(ResultSet rows) throws SQLException;
+    }
 
     /** @param largest of a value with more bytes than this, only the size is read */
-    public Reply execute(Connection standby, PrimaryPosition primary, WriterStamp stamp, List<String> keys, int largest)
+    public Reply<LoadStatement.Reply> execute(
+            Connection standby, PrimaryPosition primary, WriterStamp stamp, List<Key> keys, int largest)
             throws SQLException {
-        try (PreparedStatement statement = prepare(standby, table.selectOnStandby(), primary, keys, largest)) {
-            statement.setObject(7, stamp.member());
-            return reply(statement);
-        }
+        Sql rows = table.reads().withSizesOnStandby(keys, primary.oldest());
+        LoadStatement load = new LoadStatement(table);
+        Sql query = load.withWriter(rows, " AND " + SqlTerms.FRESH, stamp, largest);
+        return execute(standby, primary, query, load::reply);
     }
 
-    /** For a client, which is no writer. */
-    public Reply executeForClient(Connection standby, PrimaryPosition primary, List<String> keys) throws SQLException {
-        try (PreparedStatement statement = prepare(standby, table.readOnStandby(), primary, keys, Integer.MAX_VALUE)) {
-            return reply(statement);
-        }
-    }
-
-    private static PreparedStatement prepare(
-            Connection standby, String select, PrimaryPosition primary, List<String> keys, int largest)
+    /** Reads the value's column for each key. A client is no writer, so it has no writer's row to check. */
+    public Reply<Map<Key, Object>> executeForClient(Connection standby, PrimaryPosition primary, List<Key> keys)
             throws SQLException {
-        PreparedStatement statement = standby.prepareStatement(LOOK + ";\n" + select);
-        statement.setString(1, primary.log());
-        statement.setString(2, primary.log());
-        statement.setInt(3, primary.timeline());
-        statement.setInt(4, largest);
-        statement.setArray(5, standby.createArrayOf("text", keys.toArray(String[]::new)));
-        statement.setString(6, primary.oldest());
-        return statement;
+        return execute(standby, primary, table.reads().valuesOnStandby(keys, primary.oldest()), table::readValues);
     }
 
-    private Reply reply(PreparedStatement statement) throws SQLException {
-        statement.execute();
-        boolean inRecovery;
-        long behind;
-        boolean fresh;
-        try (ResultSet look = statement.getResultSet()) {
-            look.next();
-            inRecovery = look.getBoolean(1);
-            behind = look.getLong(2);
-            fresh = look.getBoolean(3);
+    /** Returns whether a standby's next statements will see everything that the primary showed. */
+    public static boolean isFresh(Connection standby, PrimaryPosition primary) throws SQLException {
+        try (PreparedStatement statement = look(primary).prepare(standby);
+                ResultSet look = statement.executeQuery()) {
+            return look.next() && look.getBoolean(3);
         }
-        statement.getMoreResults();
-        try (ResultSet rows = statement.getResultSet()) {
-            return new Reply(inRecovery, behind, fresh, new LoadStatement(table).reply(rows));
+    }
+
+    private static Sql look(PrimaryPosition primary) {
+        return Sql.of(LOOK).with(primary.log()).with(primary.log()).with(primary.timeline());
+    }
+
+    private static <T> Reply<T> execute(Connection standby, PrimaryPosition primary, Sql query, Reader<T> reader)
+            throws SQLException {
+        try (PreparedStatement statement = look(primary).then(query).prepare(standby)) {
+            statement.execute();
+            boolean inRecovery;
+            long behind;
+            boolean fresh;
+            try (ResultSet look = statement.getResultSet()) {
+                look.next();
+                inRecovery = look.getBoolean(1);
+                behind = look.getLong(2);
+                fresh = look.getBoolean(3);
+            }
+            statement.getMoreResults();
+            try (ResultSet rows = statement.getResultSet()) {
+                return new Reply<>(inRecovery, behind, fresh, reader.read(rows));
+            }
         }
     }
 }

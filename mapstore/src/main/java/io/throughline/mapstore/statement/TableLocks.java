@@ -1,5 +1,9 @@
 package io.throughline.mapstore.statement;
 
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,7 +19,7 @@ import java.util.UUID;
  * Looks at what others have locked. Each look ends with a ROLLBACK in its own round trip, so it changes nothing, waits for no standby and
  * holds nothing afterwards. On an exception that leaves the connection alive, the caller owes it a ROLLBACK.
  */
-public record TableLocks(MapTable table) {
+public record TableLocks(Table table) {
 
     /** SQLState lock_not_available: a wait has lasted for {@code lock_timeout}, and nothing was written. */
     public static final String LOCKED = "55P03";
@@ -58,28 +62,19 @@ public record TableLocks(MapTable table) {
      * @param toDelete a delete waits for more than an update: also for whoever refers to the row by a foreign key
      * @throws SQLException {@link #LOCKED} where the whole table is
      */
-    public Map<String, Row> rowStates(Connection connection, List<String> keys, boolean toDelete) throws SQLException {
-        String sql = """
-                BEGIN;
-                LOCK TABLE %1$s IN ROW EXCLUSIVE MODE NOWAIT;
-                WITH free AS MATERIALIZED (
-                    SELECT key FROM %1$s WHERE key = ANY (?::text[]) FOR %2$s SKIP LOCKED)
-                SELECT row.key, free.key IS NOT NULL
-                FROM %1$s AS row LEFT JOIN free ON free.key = row.key
-                WHERE row.key = ANY (?::text[]);
-                ROLLBACK""".formatted(table.name(), toDelete ? "UPDATE" : "NO KEY UPDATE");
-        Map<String, Row> found = new HashMap<>();
+    public Map<Key, Row> rowStates(Connection connection, List<Key> keys, boolean toDelete) throws SQLException {
+        Sql sql = Sql.of("BEGIN", "LOCK TABLE " + table.name() + " IN ROW EXCLUSIVE MODE NOWAIT")
+                .then(table.locks().freeRows(keys, toDelete))
+                .then(Sql.of("ROLLBACK"));
+        Map<Key, Row> found = new HashMap<>();
         keys.forEach(key -> found.put(key, Row.UNSEEN));
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            Object[] all = keys.toArray(String[]::new);
-            statement.setArray(1, connection.createArrayOf("text", all));
-            statement.setArray(2, connection.createArrayOf("text", all));
+        try (PreparedStatement statement = sql.prepare(connection)) {
             statement.execute();
             statement.getMoreResults();
             statement.getMoreResults();
             try (ResultSet rows = statement.getResultSet()) {
                 while (rows.next()) {
-                    found.put(rows.getString(1), rows.getBoolean(2) ? Row.FREE : Row.LOCKED);
+                    found.put(table.keyType().read(rows, 1), rows.getBoolean(2) ? Row.FREE : Row.LOCKED);
                 }
             }
         }
@@ -92,15 +87,11 @@ public record TableLocks(MapTable table) {
      *
      * @throws SQLException {@link #LOCKED} where somebody is
      */
-    public void awaitInserts(Connection connection, String key, int partition) throws SQLException {
-        String sql = """
-                BEGIN;
-                SET LOCAL lock_timeout = '1ms';
-                INSERT INTO %s (key, partition, written_at) VALUES (?, ?, clock_timestamp()) ON CONFLICT (key) DO NOTHING;
-                ROLLBACK""".formatted(table.name());
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setString(1, key);
-            statement.setInt(2, partition);
+    public void awaitInserts(Connection connection, RowWrite row) throws SQLException {
+        Sql sql = Sql.of("BEGIN", "SET LOCAL lock_timeout = '1ms'")
+                .then(table.locks().insert(row))
+                .then(Sql.of("ROLLBACK"));
+        try (PreparedStatement statement = sql.prepare(connection)) {
             statement.execute();
         }
     }
@@ -124,7 +115,7 @@ public record TableLocks(MapTable table) {
      *
      * @param waited for how long the row has been locked
      */
-    public LockHolders holders(Connection connection, String key, Duration waited) throws SQLException {
+    public LockHolders holders(Connection connection, Key key, Duration waited) throws SQLException {
         List<LockHolder> ofTable = new ArrayList<>();
         List<LockHolder> ofRow = new ArrayList<>();
         List<LockHolder> others = new ArrayList<>();
@@ -145,13 +136,10 @@ public record TableLocks(MapTable table) {
     }
 
     /** The transaction that has locked the row, if it is one alone; else a number that no running one has, or none. */
-    private String locker(Connection connection, String key) throws SQLException {
-        String sql = "SELECT xmax::text FROM " + table.name() + " WHERE key = ?";
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setString(1, key);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? row.getString(1) : "";
-            }
+    private String locker(Connection connection, Key key) throws SQLException {
+        try (PreparedStatement statement = table.locks().locker(key).prepare(connection);
+                ResultSet row = statement.executeQuery()) {
+            return row.next() ? row.getString(1) : "";
         } catch (SQLException failure) {
             if (LOCKED.equals(failure.getSQLState())) {
                 return ""; // the whole table is

@@ -1,13 +1,13 @@
 package io.throughline.mapstore.statement;
 
-import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptOutcome;
-import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.UserTable;
 import io.throughline.mapstore.writer.WriterRow;
 import io.throughline.mapstore.writer.WriterStamp;
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -17,13 +17,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A batch of stores and deletes as one commit in one round trip: BEGIN, the writer's lock, the statements for each table's
@@ -37,11 +35,45 @@ public final class WriteStatement {
 
     /** What is done to rows, in the order of a table's statements. */
     private enum Kind {
+        /** Comes first, so that listeners also hear of an expired entry that this batch overwrites. */
+        EXPIRE,
         DELETE,
         ATTEMPT,
-        UPSERT;
+        UPSERT,
+        CHANGE_VALUE,
+        CHANGE_END,
+        /** Takes the place of all kinds above for a user's table, when a batch is sent again after a violation. */
+        ONE_BY_ONE,
+        /** The outcomes of the attempts among those. */
+        OUTCOMES,
+        /** Comes after the writes of all tables, because a trigger of one table may change another. */
+        READ_BACK;
 
-        static Kind of(RowWrite row) {
+        static List<Kind> of(RowWrite row, boolean oneByOne) {
+            if (row.table() instanceof UserTable && !oneByOne) {
+                return List.of(ofPutOrDelete(row), READ_BACK);
+            }
+            if (row.table() instanceof UserTable) {
+                return row.attempt() == null
+                        ? List.of(ONE_BY_ONE, READ_BACK)
+                        : List.of(ONE_BY_ONE, OUTCOMES, READ_BACK);
+            }
+            return switch (row.expiry().change()) {
+                case WITH_VALUE ->
+                    row.table().config().rowsExpire()
+                            ? List.of(EXPIRE, ofPutOrDelete(row))
+                            : List.of(ofPutOrDelete(row));
+                case KEPT -> List.of(CHANGE_VALUE);
+                case ALONE -> List.of(CHANGE_END);
+                case REACHED -> List.of(EXPIRE);
+            };
+        }
+
+        boolean writesValues() {
+            return this != EXPIRE && this != CHANGE_END;
+        }
+
+        private static Kind ofPutOrDelete(RowWrite row) {
             if (row.deletes()) {
                 return DELETE;
             }
@@ -49,153 +81,95 @@ public final class WriteStatement {
         }
     }
 
-    private record Part(Kind kind, MapTable table, List<RowWrite> rows) {
+    private record Part(Kind kind, Table table, List<RowWrite> rows, Sql sql) {
 
-        boolean lone() {
-            return rows.size() == 1;
-        }
-
-        List<String> sql() {
-            return switch (kind) {
-                case DELETE -> List.of(table.delete(), table.bury());
-                case ATTEMPT -> List.of(table.attempt(), table.attemptOutcome());
-                case UPSERT -> List.of(lone() ? table.upsertOne() : table.upsert());
+        static Part of(Kind kind, List<RowWrite> rows, Duration maxClockSkew) {
+            Table table = rows.get(0).table();
+            Sql sql = switch (kind) {
+                case EXPIRE -> table.ends().expire(rows);
+                case CHANGE_VALUE -> table.ends().changeValues(rows);
+                case CHANGE_END -> table.ends().changeEnds(rows);
+                case DELETE -> table.batches().delete(rows);
+                case ATTEMPT -> table.batches().attempt(rows, maxClockSkew);
+                case UPSERT -> table.batches().put(rows);
+                case ONE_BY_ONE -> ((UserTable) table).batches().oneByOne(rows, maxClockSkew);
+                case OUTCOMES -> ((UserTable) table).batches().outcomes(rows, maxClockSkew);
+                // Deferred triggers may change the rows too.
+                case READ_BACK ->
+                    Sql.of("SET CONSTRAINTS ALL IMMEDIATE")
+                            .then(((UserTable) table).batches().readBack(rows));
             };
+            return new Part(kind, table, rows, sql);
         }
     }
 
-    private final List<Part> parts;
-    private final boolean mustBeGuarded;
-    private final Duration maxClockSkew;
+    /** The maps of a pattern share their table's statements, so a batch of many maps needs no more statements than a batch of one. */
+    private static final Comparator<RowWrite> ORDER = Comparator.comparing(
+                    (RowWrite row) -> row.table().map())
+            .thenComparing(row -> row.address().key());
 
-    private WriteStatement(List<Part> parts, boolean mustBeGuarded, Duration maxClockSkew) {
+    private final List<Part> parts;
+    private final Guard guard;
+    private final boolean oneByOne;
+
+    private WriteStatement(List<Part> parts, Guard guard, boolean oneByOne) {
+        this.oneByOne = oneByOne;
         this.parts = parts;
-        this.mustBeGuarded = mustBeGuarded;
-        this.maxClockSkew = maxClockSkew;
+        this.guard = guard;
     }
 
     /**
      * @param rows at least one, and none twice
-     * @param mustBeGuarded whether to write nothing where synchronous replication is not in force
      * @param maxClockSkew how far ahead of the shard's clock an attempt's deadline may be
      */
-    public static WriteStatement of(List<RowWrite> rows, boolean mustBeGuarded, Duration maxClockSkew) {
-        Map<String, Map<Kind, Part>> tables = new TreeMap<>();
-        rows.stream()
-                .sorted(Comparator.comparing(RowWrite::key))
-                .forEach(row -> tables.computeIfAbsent(row.table().map(), map -> new EnumMap<>(Kind.class))
-                        .computeIfAbsent(Kind.of(row), kind -> new Part(kind, row.table(), new ArrayList<>()))
-                        .rows()
-                        .add(row));
-        List<Part> parts = tables.values().stream()
-                .flatMap(table -> table.values().stream())
-                .toList();
-        return new WriteStatement(parts, mustBeGuarded, maxClockSkew);
+    public static WriteStatement of(List<RowWrite> rows, Guard guard, Duration maxClockSkew) {
+        return of(rows, guard, maxClockSkew, false);
     }
 
     /**
-     * When this returns with {@link BatchReply#applied} and {@link BatchReply#onQuorum}, the batch is durable. On an
+     * Ends the transaction of a batch that PostgreSQL has refused, and writes the batch again. Each row of a user's table gets a
+     * savepoint, so that only the rows at fault are refused.
+     */
+    public static WriteStatement afterRefusal(List<RowWrite> rows, Guard guard, Duration maxClockSkew) {
+        return of(rows, guard, maxClockSkew, true);
+    }
+
+    private static WriteStatement of(List<RowWrite> rows, Guard guard, Duration maxClockSkew, boolean oneByOne) {
+        Map<String, Map<Kind, List<RowWrite>>> tables = new TreeMap<>();
+        for (RowWrite row : rows) {
+            Map<Kind, List<RowWrite>> kinds =
+                    tables.computeIfAbsent(row.table().config().declaredAs(), table -> new EnumMap<>(Kind.class));
+            for (Kind kind : Kind.of(row, oneByOne)) {
+                kinds.computeIfAbsent(kind, absent -> new ArrayList<>()).add(row);
+            }
+        }
+        List<Part> parts = new ArrayList<>();
+        tables.values()
+                .forEach(table -> table.forEach((kind, some) -> {
+                    some.sort(ORDER);
+                    parts.add(Part.of(kind, some, maxClockSkew));
+                }));
+        parts.sort(Comparator.comparing(part -> part.kind() == Kind.READ_BACK));
+        return new WriteStatement(parts, guard, oneByOne);
+    }
+
+    /**
+     * When this returns with {@link BatchReply#durable}, the batch may be acknowledged. On an
      * exception that leaves the connection alive, the caller owes it a ROLLBACK.
      */
     public BatchReply execute(Connection connection, WriterStamp stamp) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql())) {
-            bind(new Parameters(statement), stamp);
+        List<Table> tables = parts.stream().map(Part::table).toList();
+        Sql sql = (oneByOne ? Sql.of("ROLLBACK") : Sql.of())
+                .then(Sql.of("BEGIN", WriterGuard.lock(guard, tables)))
+                .with(stamp.epoch())
+                .with(stamp.member());
+        parts.forEach(part -> sql.then(part.sql()));
+        try (PreparedStatement statement = sql.then(WriterGuard.commit(guard)).prepare(connection)) {
             statement.execute();
-            return reply(statement);
-        }
-    }
-
-    private String sql() {
-        StringBuilder sql = new StringBuilder("BEGIN;\n").append(WriterGuard.LOCK);
-        parts.stream()
-                .flatMap(part -> part.sql().stream())
-                .forEach(each -> sql.append(";\n").append(each));
-        return sql.append(";\nCOMMIT;\n").append(WriterGuard.AFTER).toString();
-    }
-
-    private void bind(Parameters parameters, WriterStamp stamp) throws SQLException {
-        parameters.add(stamp.epoch()).add(mustBeGuarded).add(stamp.member());
-        for (Part part : parts) {
-            List<RowWrite> rows = part.rows();
-            switch (part.kind()) {
-                case DELETE -> parameters.addAll("text", keys(rows)).addAll("text", keys(rows));
-                case ATTEMPT -> {
-                    addAttempts(addRows(parameters, rows), rows).add(maxClockSkew.toMillis());
-                    addAttempts(parameters.addAll("text", keys(rows)), rows);
-                }
-                case UPSERT -> {
-                    if (part.lone()) {
-                        addRow(parameters, rows.get(0));
-                    } else {
-                        addRows(parameters, rows);
-                    }
-                }
+            if (oneByOne) {
+                statement.getMoreResults();
             }
-        }
-    }
-
-    private static void addRow(Parameters parameters, RowWrite row) throws SQLException {
-        parameters
-                .add(row.key())
-                .add((short) row.operation().partition())
-                .add(Objects.requireNonNull(row.value()).column());
-    }
-
-    private static Parameters addRows(Parameters parameters, List<RowWrite> rows) throws SQLException {
-        return parameters
-                .addAll("text", keys(rows))
-                .addAll("int2", column(rows, row -> (short) row.operation().partition(), Short[]::new))
-                .addAll(rows.get(0).table().format() == ValueFormat.BINARY ? "bytea" : "text", values(rows));
-    }
-
-    private static Parameters addAttempts(Parameters parameters, List<RowWrite> rows) throws SQLException {
-        return parameters
-                .addAll("int8", column(rows, row -> attempt(row).deadline(), Long[]::new))
-                .addAll("int8", column(rows, row -> attempt(row).id(), Long[]::new));
-    }
-
-    private static Attempt attempt(RowWrite row) {
-        return Objects.requireNonNull(row.attempt());
-    }
-
-    private static Object[] keys(List<RowWrite> rows) {
-        return column(rows, RowWrite::key, String[]::new);
-    }
-
-    /** As an array of the values' own type: of an Object[] pgjdbc would send text instead of binary. */
-    private static <T> Object[] column(List<RowWrite> rows, Function<RowWrite, T> column, IntFunction<T[]> array) {
-        return rows.stream().map(column).toArray(array);
-    }
-
-    private static @Nullable Object[] values(List<RowWrite> rows) {
-        boolean binary = rows.get(0).table().format() == ValueFormat.BINARY;
-        @Nullable Object[] columns = binary ? new byte[rows.size()][] : new String[rows.size()];
-        for (int i = 0; i < columns.length; i++) {
-            ColumnValue value = rows.get(i).value();
-            columns[i] = value == null ? null : value.column();
-        }
-        return columns;
-    }
-
-    /** A statement's parameters, from the first on. */
-    private static final class Parameters {
-
-        private final PreparedStatement statement;
-        private int next = 1;
-
-        Parameters(PreparedStatement statement) {
-            this.statement = statement;
-        }
-
-        Parameters add(Object value) throws SQLException {
-            statement.setObject(next++, value);
-            return this;
-        }
-
-        Parameters addAll(String type, @Nullable Object[] elements) throws SQLException {
-            Array array = statement.getConnection().createArrayOf(type, elements);
-            statement.setArray(next++, array);
-            return this;
+            return reply(statement);
         }
     }
 
@@ -204,39 +178,75 @@ public final class WriteStatement {
         statement.getMoreResults();
         WriterRow writer = WriterRow.MISSING;
         boolean applied = false;
+        Obstacle obstacle = Obstacle.NONE;
+        boolean intercepted = false;
         try (ResultSet row = statement.getResultSet()) {
             if (row.next()) {
                 writer = new WriterRow(row.getLong(1), row.getBoolean(2));
                 applied = row.getBoolean(3);
+                obstacle = Obstacle.valueOf(row.getString(4));
+                intercepted = row.getBoolean(5);
             }
         }
-        Map<RowOperation, AttemptOutcome> notApplied = new HashMap<>();
+        Map<RowAddress, AttemptOutcome> notApplied = new HashMap<>();
+        Map<RowAddress, Object> expired = new HashMap<>();
+        UserRows userRows = new UserRows();
         for (Part part : parts) {
-            for (int results = 0; results < part.sql().size(); results++) {
-                statement.getMoreResults();
-            }
-            if (part.kind() == Kind.ATTEMPT) {
-                readOutcomes(statement, part, notApplied);
+            part.sql().skipToLastResult(statement);
+            try (ResultSet result = statement.getResultSet()) {
+                switch (part.kind()) {
+                    case ATTEMPT, OUTCOMES -> readOutcomes(result, part, notApplied);
+                    case EXPIRE -> expired.putAll(part.table().ends().readExpired(result, part.rows()));
+                    case ONE_BY_ONE -> userRows.readRefusals(result, part.rows());
+                    case READ_BACK -> userRows.readFound(result, (UserTable) part.table(), part.rows());
+                    default -> {}
+                }
             }
         }
+        statement.getMoreResults(); // SET CONSTRAINTS
         statement.getMoreResults(); // COMMIT
         statement.getMoreResults();
         try (ResultSet row = statement.getResultSet()) {
-            row.next();
+            Connection connection = statement.getConnection();
+            boolean durable = applied
+                    && obstacle == Obstacle.NONE
+                    && !CancelledWait.warnedOf(statement)
+                    && guard.confirm(connection, row);
+            Set<RowAddress> altered = new HashSet<>(
+                    applied && intercepted ? InterceptedRows.among(connection, toReadBack(notApplied)) : Set.of());
+            for (Part part : parts) {
+                if (applied && part.kind() == Kind.READ_BACK) {
+                    altered.addAll(userRows.altered(
+                            connection,
+                            (UserTable) part.table(),
+                            part.rows().stream()
+                                    .filter(write -> !notApplied.containsKey(write.address()))
+                                    .toList()));
+                }
+            }
             return new BatchReply(
-                    writer, applied, row.getBoolean(1), CancelledWait.warnedOf(statement), Map.copyOf(notApplied));
+                    writer, applied, obstacle, durable, Map.copyOf(notApplied), altered, expired, userRows);
+        } catch (SQLException failure) {
+            throw CommitGuard.failedAfterCommit(failure);
         }
     }
 
+    /** An attempt that a trigger has skipped leaves no trace in its row, and so looks like one that was too far ahead. */
+    private List<RowWrite> toReadBack(Map<RowAddress, AttemptOutcome> notApplied) {
+        return parts.stream()
+                .filter(part -> part.kind().writesValues() && !(part.table() instanceof UserTable))
+                .flatMap(part -> part.rows().stream())
+                .filter(row -> notApplied.getOrDefault(row.address(), AttemptOutcome.AHEAD) == AttemptOutcome.AHEAD)
+                .toList();
+    }
+
     /** In the order of the rows. */
-    private static void readOutcomes(
-            PreparedStatement statement, Part part, Map<RowOperation, AttemptOutcome> notApplied) throws SQLException {
-        try (ResultSet outcomes = statement.getResultSet()) {
-            while (outcomes.next()) {
-                AttemptOutcome outcome = AttemptOutcome.valueOf(outcomes.getString(2));
-                if (outcome != AttemptOutcome.APPLIED) {
-                    notApplied.put(part.rows().get(outcomes.getInt(1) - 1).operation(), outcome);
-                }
+    private static void readOutcomes(ResultSet outcomes, Part part, Map<RowAddress, AttemptOutcome> notApplied)
+            throws SQLException {
+        while (outcomes.next()) {
+            AttemptOutcome outcome = AttemptOutcome.valueOf(outcomes.getString(2));
+            if (outcome != AttemptOutcome.APPLIED) {
+                notApplied.put(part.rows().get(outcomes.getInt(1) - 1).address(), outcome);
             }
         }
     }

@@ -1,11 +1,11 @@
 package io.throughline.mapstore.store;
 
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.batch.PendingLoad;
-import io.throughline.mapstore.hazelcast.RefreshAhead;
-import io.throughline.mapstore.row.InvalidRowException;
-import io.throughline.mapstore.row.RowKey;
-import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -15,17 +15,17 @@ record BackgroundLoads(MapWiring map) implements RefreshAhead.Rows {
 
     @Override
     public boolean read(Object key, BiConsumer<@Nullable Object, @Nullable Throwable> answer) {
+        RowAddress row;
         try {
-            RowKey.check(key);
-        } catch (InvalidRowException onlyInMemory) {
+            row = map.address(Verb.LOAD, key);
+        } catch (RefusedException onlyInMemory) {
             return false;
         }
-        RowOperation operation = GridMapStore.operation(Verb.LOAD, map, key, map.partitionOf(key));
         CompletableFuture<@Nullable Object> column = new CompletableFuture<>();
+        PendingLoad load = new PendingLoad(row, map.readTimeout(), column);
         var unused = column.thenApply(
-                        found -> found == null ? null : map.codec().fromColumn(found))
+                        found -> found == null ? null : EndingValue.wrap(map.value(row, found), load.end()))
                 .whenComplete(answer);
-        return map.lanesOf(operation.partition())
-                .submitInBackground(new PendingLoad(operation, map.table(), map.readTimeout(), column));
+        return map.lanesOf(row.partition()).submitInBackground(load);
     }
 }

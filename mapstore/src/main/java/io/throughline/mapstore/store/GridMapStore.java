@@ -1,7 +1,6 @@
 package io.throughline.mapstore.store;
 
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.MapLoaderLifecycleSupport;
 import com.hazelcast.map.MapStore;
 import com.hazelcast.map.PostProcessingMapStore;
@@ -16,15 +15,19 @@ import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
-import io.throughline.mapstore.hazelcast.EarlyLoads;
-import io.throughline.mapstore.hazelcast.PrematureDelete;
-import io.throughline.mapstore.hazelcast.StoreErrors;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
+import io.throughline.mapstore.hazelcast.shared.EndingValue;
+import io.throughline.mapstore.hazelcast.shared.Keeping;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreErrors;
+import io.throughline.mapstore.hazelcast.shared.TimedWrite;
+import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.InvalidRowException;
-import io.throughline.mapstore.row.RowKey;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.writer.Ownership;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,15 +50,16 @@ import org.slf4j.LoggerFactory;
  * {@code setTtl} and {@code clear}), and a backup's late delete could undo an acknowledged put. It may also call the store twice for
  * one put when a partition moves, so everything here is idempotent. Thread-safe.
  *
- * <p>Post-processing, which it doesn't do, has Hazelcast keep the object that was given to the store: of an attempt, the
- * plain value that came out of its envelope (docs/attempts.md).
+ * <p>Because this is a post-processing store, Hazelcast keeps the object that the store has ended with. For an attempt, that is the plain
+ * value from its envelope (docs/attempts.md). For a user's table, it is the row that was read back.
  */
 public final class GridMapStore
         implements MapStore<Object, Object>,
                 PostProcessingMapStore,
                 MapLoaderLifecycleSupport,
                 EarlyLoads.Store,
-                StoreErrors.Source {
+                StoreErrors.Source,
+                StoreArguments.Source {
 
     /** How a store that Hazelcast has made finds the grid of its member. */
     @FunctionalInterface
@@ -97,6 +102,47 @@ public final class GridMapStore
         return new OperationErrors(map(), refusals());
     }
 
+    @Override
+    public boolean takesSerializedKeys() {
+        MapWiring wired = map;
+        return wired != null && wired.table().keyType().isSerialized();
+    }
+
+    @Override
+    public boolean takesSerializedValues() {
+        MapWiring wired = map;
+        return wired != null && wired.table().valueType().isSerialized();
+    }
+
+    @Override
+    public boolean rowsExpire() {
+        MapWiring wired = map;
+        return wired != null && wired.table().config().rowsExpire();
+    }
+
+    @Override
+    public boolean readsBack() {
+        MapWiring wired = map;
+        return wired != null && wired.table().config().hasUserTable();
+    }
+
+    @Override
+    public boolean takesRecords() {
+        MapWiring wired = map;
+        return wired != null && wired.table().config().hasRecords();
+    }
+
+    @Override
+    public @Nullable Keeping keeping() {
+        MapWiring wired = map;
+        return wired == null ? null : wired.keeping();
+    }
+
+    @Override
+    public Serialized open(Serialized value) {
+        return map().attempts().open(value);
+    }
+
     /** The grid outlives its maps: it ends with the member. */
     @Override
     public void destroy() {}
@@ -114,6 +160,11 @@ public final class GridMapStore
         write(Verb.PUT, key, value);
     }
 
+    @Override
+    public Object storeAndKeep(Object key, Object value) {
+        return Objects.requireNonNullElse(write(Verb.PUT, key, value), value);
+    }
+
     /**
      * The rows share commits. Hazelcast's own putAll never calls this in write-through, {@code PutAllTogether} does, and {@code
      * ChangesTogether}, whose keys without a value are removed.
@@ -125,16 +176,25 @@ public final class GridMapStore
      */
     @Override
     public void storeAll(Map<Object, @Nullable Object> entries) {
-        WritesTogether<PendingWrite> writes = together();
+        storeAllAndKeep(entries);
+    }
+
+    @Override
+    public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries) {
+        Map<Object, Object> rows = new HashMap<>();
+        WritesTogether<PendingWrite> writes =
+                together((write, key) -> rows.compute(key, (same, none) -> await(write, key)));
         entries.forEach((key, value) -> {
             Verb verb = value == null ? Verb.REMOVE : Verb.PUT;
             writes.add(key, () -> pending(verb, key, value, map().partitionOf(key)));
         });
         writes.end();
+        return rows;
     }
 
-    private WritesTogether<PendingWrite> together() {
-        return new WritesTogether<>(this::submitOneOfMany, this::await, map()::evict, PendingWrite::bytes);
+    private WritesTogether<PendingWrite> together(BiConsumer<PendingWrite, Object> await) {
+        return new WritesTogether<>(
+                this::submitOneOfMany, await, map()::evict, PendingWrite::bytes, map().sharesCommits());
     }
 
     @Override
@@ -147,7 +207,7 @@ public final class GridMapStore
 
     @Override
     public void deleteAll(Collection<Object> keys) {
-        WritesTogether<PendingWrite> writes = together();
+        WritesTogether<PendingWrite> writes = together(this::await);
         for (Object key : keys) {
             Partition partition = map().partitionOf(key);
             if (!isOfBackup(partition)) {
@@ -157,34 +217,40 @@ public final class GridMapStore
         writes.end();
     }
 
-    private void write(Verb verb, Object key, @Nullable Object value) {
+    /** Returns what {@link #await} does. */
+    private @Nullable Object write(Verb verb, Object key, @Nullable Object value) {
         Partition partition = map().partitionOf(key);
         PendingWrite write = pending(verb, key, value, partition);
         if (!isOfBackup(partition)) {
             try {
                 submit(write);
-                await(write, key);
+                return await(write, key);
             } catch (BeginAgainException again) {
                 Attempt attempt = write.row().attempt();
                 if (attempt != null) {
-                    map().attempts().giveBack(Objects.requireNonNull(value), attempt);
+                    map().attempts()
+                            .giveBack(
+                                    Objects.requireNonNull(TimedWrite.of(value).value()), attempt);
                 }
                 throw again;
             }
         }
+        return null;
     }
 
-    private PendingWrite pending(Verb verb, Object key, @Nullable Object value, Partition partition) {
+    private PendingWrite pending(Verb verb, Object key, @Nullable Object given, Partition partition) {
         MapWiring map = map();
-        RowOperation operation = operation(verb, map, key, partition);
+        TimedWrite timed = TimedWrite.of(given);
+        Object value = timed.value();
         Attempt attempt = value == null ? null : map.attempts().take(value);
         try {
-            RowKey.check(key);
-            refuseUnopened(operation, value);
-            ColumnValue column = value == null ? null : map.codec().toColumn(value);
-            return new PendingWrite(new RowWrite(operation, map.table(), column, attempt), map.writeTimeout());
-        } catch (InvalidRowException e) {
-            throw refusals().answer(invalid(operation, e));
+            RowAddress row = map.address(verb, key, partition.getPartitionId());
+            refuseUnopened(row, value);
+            if (value != null) {
+                map.requireSchemas(verb, row, value);
+            }
+            ColumnValue column = value == null ? null : row.check(value);
+            return new PendingWrite(new RowWrite(row, column, attempt, timed.expiry()), map.writeTimeout());
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
         }
@@ -192,6 +258,7 @@ public final class GridMapStore
 
     private void submit(PendingWrite write) {
         try {
+            map().feeds().storeBegins(write.address());
             map().lanesOf(write.partition()).submit(write);
         } catch (ThroughlineException e) {
             // Not evicted, even if an earlier owner may have stored it: a full queue refuses thousands a second,
@@ -205,13 +272,14 @@ public final class GridMapStore
         submit(write);
     }
 
-    private static void refuseUnopened(RowOperation operation, @Nullable Object value) {
+    private static void refuseUnopened(RowAddress row, @Nullable Object value) {
         if (value instanceof AttemptEnvelope) {
-            throw operation.refused(
-                    ErrorCode.ENVELOPE_INVALID,
-                    "the value is the envelope of an attempt, which nobody has opened",
-                    "Let only the resilient map make envelopes.",
-                    null);
+            throw row.operation(Verb.PUT)
+                    .refused(
+                            ErrorCode.ENVELOPE_INVALID,
+                            "the value is the envelope of an attempt, which nobody has opened",
+                            "Let only the resilient map make envelopes.",
+                            null);
         }
     }
 
@@ -220,18 +288,25 @@ public final class GridMapStore
      * doesn't own goes to its lane, which refuses it with a code.
      */
     private boolean isOfBackup(Partition partition) {
-        return ThreadUtil.isRunningOnPartitionThread()
+        return HazelcastRuntime.isRunningOnPartitionThread()
                 && map().ownership().of(partition.getPartitionId()) == Ownership.State.NOT_MINE;
     }
 
-    private void await(PendingWrite write, Object key) {
+    /** Returns the row that a put has left in a user's table, and null for every other write. */
+    private @Nullable Object await(PendingWrite write, Object key) {
         try {
             map().lanesOf(write.partition()).await(write);
+            return readsBack() && !write.row().deletes() ? MapWiring.readBack(write) : null;
         } catch (UnknownOutcomeException e) {
             map().evict(key);
             throw refusals().answer(e);
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
+        } finally {
+            Object expired = write.expired();
+            if (expired != null) {
+                map().announceExpired(write.row().address(), expired);
+            }
         }
     }
 
@@ -260,13 +335,10 @@ public final class GridMapStore
 
     private PendingLoad pendingLoad(Object key) {
         MapWiring map = map();
-        Partition partition = map.partitionOf(key);
-        RowOperation operation = operation(Verb.LOAD, map, key, partition);
         try {
-            RowKey.check(key);
-            return new PendingLoad(operation, map.table(), map.readTimeout());
-        } catch (InvalidRowException e) {
-            throw refusals().answer(invalid(operation, e));
+            return new PendingLoad(map.address(Verb.LOAD, key), map.readTimeout());
+        } catch (RefusedException e) {
+            throw refusals().answer(e);
         }
     }
 
@@ -280,18 +352,17 @@ public final class GridMapStore
     }
 
     @Override
-    public List<PendingLoad> beginLoads(List<String> keys, int partition, boolean oneOfMany, Runnable ended) {
+    public List<PendingLoad> beginLoads(List<Object> keys, int partition, boolean oneOfMany, Runnable ended) {
         MapWiring map = map();
         ShardLanes lanes = map.lanesOf(partition);
         List<PendingLoad> loads = new ArrayList<>(keys.size());
-        for (String key : keys) {
+        for (Object key : keys) {
+            PendingLoad load;
             try {
-                RowKey.check(key);
-            } catch (InvalidRowException refusedByLoad) {
+                load = new PendingLoad(map.address(Verb.LOAD, key, partition), map.readTimeout());
+            } catch (RefusedException refusedByLoad) {
                 return List.of();
             }
-            RowOperation operation = new RowOperation(Verb.LOAD, map.table().map(), key, partition, lanes.shard());
-            PendingLoad load = new PendingLoad(operation, map.table(), map.readTimeout());
             if (oneOfMany) {
                 load.comesWithMany();
             }
@@ -305,20 +376,11 @@ public final class GridMapStore
     public @Nullable Object value(PendingLoad load) {
         try {
             load.await();
+            Object column = load.column();
+            return column == null ? null : EndingValue.wrap(map().value(load.address(), column), load.end());
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
         }
-        Object column = load.column();
-        return column == null ? null : map().codec().fromColumn(column);
-    }
-
-    static RowOperation operation(Verb verb, MapWiring map, Object key, Partition partition) {
-        String shard = map.lanesOf(partition.getPartitionId()).shard();
-        return new RowOperation(verb, map.table().map(), RowKey.text(key), partition.getPartitionId(), shard);
-    }
-
-    private static ThroughlineException invalid(RowOperation operation, InvalidRowException invalid) {
-        return operation.refused(invalid.code(), invalid.fault(), "Correct the key or the value.", null);
     }
 
     /** None: Hazelcast would have everybody wait until all keys are known. {@link MapLoads} reads them beside all else. */

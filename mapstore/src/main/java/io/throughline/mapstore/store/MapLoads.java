@@ -1,15 +1,13 @@
 package io.throughline.mapstore.store;
 
-import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.KeyLoadStatusOperationFactory;
-import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.LoadProgress;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.InitialLoad;
-import io.throughline.mapstore.hazelcast.WholeMaps;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.feature.WholeMaps;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.statement.KeysStatement;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -35,8 +33,8 @@ final class MapLoads implements WholeMaps, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(MapLoads.class);
     private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
 
-    private final NodeEngineImpl engine;
-    private final Map<String, MapTable> tables;
+    private final MemberInternals member;
+    private final Function<String, Table> tables;
     private final Map<ShardPool, CompletableFuture<Void>> queues = new ConcurrentHashMap<>();
     private final Duration patience;
     private final SpareMemory memory;
@@ -46,13 +44,13 @@ final class MapLoads implements WholeMaps, AutoCloseable {
 
     /** @param patience how long whoever calls {@code loadAll} waits for a shard that doesn't answer */
     MapLoads(
-            NodeEngineImpl engine,
-            List<MapTable> tables,
+            MemberInternals member,
+            Function<String, Table> tables,
             List<ShardPool> pools,
             Duration patience,
             SpareMemory memory) {
-        this.engine = engine;
-        this.tables = tables.stream().collect(Collectors.toMap(MapTable::map, Function.identity()));
+        this.member = member;
+        this.tables = tables;
         this.patience = patience;
         this.memory = memory;
         pools.forEach(pool -> queues.put(pool, CompletableFuture.completedFuture(null)));
@@ -64,7 +62,7 @@ final class MapLoads implements WholeMaps, AutoCloseable {
                 "initial-load of {}: {}; each entry stays in memory for {} s (time-to-live-seconds)",
                 map,
                 which.name().toLowerCase(Locale.ROOT),
-                engine.getConfig().findMapConfig(map).getTimeToLiveSeconds());
+                member.hazelcast().getConfig().findMapConfig(map).getTimeToLiveSeconds());
         List<ShardLoad> loads = loads(map, which, FOR_EVER);
         initial.add(loads);
         var unused = begin(loads);
@@ -103,7 +101,7 @@ final class MapLoads implements WholeMaps, AutoCloseable {
     private void prepare(String map, boolean replace, List<ShardLoad> loads) {
         if (replace) {
             loads.forEach(ShardLoad::awaitShard);
-            engine.getHazelcastInstance().getMap(map).evictAll();
+            member.hazelcast().getMap(map).evictAll();
         }
     }
 
@@ -127,20 +125,23 @@ final class MapLoads implements WholeMaps, AutoCloseable {
 
     /** One of an earlier release that has joined meanwhile keeps everybody waiting until it hears that the keys are loaded. */
     private void tellOlderMembers(String map) {
-        var unused = engine.getOperationService()
-                .invokeOnAllPartitionsAsync(MapService.SERVICE_NAME, new KeyLoadStatusOperationFactory(map, null));
+        new MemberMaps(member).announceKeysLoaded(map);
     }
 
     private List<ShardLoad> loads(String map, InitialLoad which, Duration patience) {
-        KeysStatement keys = new KeysStatement(Objects.requireNonNull(tables.get(map)));
-        return queues.keySet().stream()
+        Table table = tables.apply(map);
+        table.pages(); // A view is refused here, where the caller hears of it.
+        List<ShardPool> pools = queues.keySet().stream()
+                .filter(pool -> table.config().isOn(pool.shard()))
+                .toList();
+        return pools.stream()
                 .map(pool -> new ShardLoad(
                         pool,
-                        keys,
+                        table,
                         which,
-                        new OwnersOfKeys(engine, map, memory),
+                        new OwnersOfKeys(new MemberMaps(member), map, memory),
                         memory,
-                        queues.size(),
+                        pools.size(),
                         patience,
                         () -> closed))
                 .toList();

@@ -1,42 +1,50 @@
 package io.throughline.mapstore.store;
 
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.HazelcastInstanceImpl;
-import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
-import com.hazelcast.spi.impl.NodeEngineImpl;
-import com.hazelcast.spi.impl.servicemanager.impl.ServiceManagerImpl;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.FeedStatus;
 import io.throughline.mapstore.LoadProgress;
+import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.attempt.OpenedAttempts;
+import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.hazelcast.GetCounts;
-import io.throughline.mapstore.hazelcast.HeapGuard;
-import io.throughline.mapstore.hazelcast.JoinCheck;
-import io.throughline.mapstore.hazelcast.Overloads;
-import io.throughline.mapstore.hazelcast.RefreshAhead;
-import io.throughline.mapstore.hazelcast.StoreThreads;
+import io.throughline.mapstore.feed.FeedMember;
+import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.access.ClockDifference;
+import io.throughline.mapstore.hazelcast.access.Evictions;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.access.OrderedLeave;
+import io.throughline.mapstore.hazelcast.access.PartitionGains;
+import io.throughline.mapstore.hazelcast.correction.RowEnds;
+import io.throughline.mapstore.hazelcast.feature.GetCounts;
+import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
+import io.throughline.mapstore.hazelcast.feature.heap.HeapGuard;
+import io.throughline.mapstore.hazelcast.feature.heap.Overloads;
+import io.throughline.mapstore.hazelcast.feature.stored.StoredCalls;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
+import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.ShardMap;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.scan.Scanners;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.shard.ShardPrimary;
 import io.throughline.mapstore.shard.Standbys;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.writer.ClockDifference;
+import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.GridMembers;
 import io.throughline.mapstore.writer.Membership;
 import io.throughline.mapstore.writer.MigrationRetries;
-import io.throughline.mapstore.writer.OrderedLeave;
 import io.throughline.mapstore.writer.Ownership;
-import io.throughline.mapstore.writer.PartitionGains;
 import io.throughline.mapstore.writer.ShardWriter;
 import io.throughline.mapstore.writer.WriterKeeper;
 import java.time.Duration;
@@ -46,14 +54,22 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The stores of one member, and what they share: for each shard its writer, its lanes and its keeper. Thread-safe. */
 public final class MemberStores implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(MemberStores.class);
 
     /** A shard that does not answer must not keep a member from leaving. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
@@ -67,17 +83,26 @@ public final class MemberStores implements AutoCloseable {
     private final Map<String, ShardWriter> writers = new HashMap<>();
     private final Map<String, ShardLanes> lanes = new HashMap<>();
     private final List<WriterKeeper> keepers = new ArrayList<>();
-    private final ShardLanes[] lanesByPartition;
-    private final StoreThreads threads;
+    private final Map<String, RefreshAhead> refreshed = new ConcurrentHashMap<>();
+    private final Routes routes;
+    private final MapLanes mapLanes;
+    private final Patches patches;
     private final HeapGuard heap;
     private final TombstonePurge purge;
+    private final List<ExpiryPurge> expiryPurges;
+    private final ChangeFeeds feeds;
     private final MapLoads loads;
+    private final StoredCalls wholeMapCalls;
     private final MemoryOnlyMaps memoryOnly;
+
+    /** Null if no map has the format any. */
+    private final @Nullable SchemaKeeper schemas;
 
     /**
      * @param hazelcast a member that has not joined yet, so that no partition is gained unseen
      * @param gridId which grid the shards are of
-     * @param pools of every shard
+     * @param pools of every shard, in the configuration's order
+     * @param primaries through which those pools connect
      * @param connections by which the shards' standbys are reached, if loads go there
      * @param whenFenced told the shard, possibly more than once; must not block
      */
@@ -87,20 +112,23 @@ public final class MemberStores implements AutoCloseable {
             UUID gridId,
             ShardMap shardMap,
             List<ShardPool> pools,
+            Map<ShardConfig, ShardPrimary> primaries,
             ShardConnections connections,
             MeterRegistry meters,
             Consumer<String> whenFenced) {
         this.hazelcast = hazelcast;
         this.config = config;
         Refusals.provide(hazelcast, meters);
-        NodeEngineImpl engine = ((HazelcastInstanceImpl) hazelcast).node.getNodeEngine();
+        MemberInternals member = MemberInternals.of(hazelcast);
+        this.schemas = config.hasSerializedMaps() ? SchemaKeeper.start(member, config, pools) : null;
         this.gridMembers = new GridMembers(gridId, pools);
-        JoinCheck.watch(engine.getNode(), gridMembers);
-        this.evictions = new Evictions(engine);
-        StoreThreads threads = StoreThreads.provide(engine, config.partitions());
+        this.patches = new Patches(member, config);
+        patches.guardJoins(gridMembers);
+        this.evictions = new Evictions(member);
+        Executor threads = patches.storePool();
         this.membership = new Membership(hazelcast, config.majority());
         membership.watch();
-        this.ownership = new Ownership(engine.getPartitionService());
+        this.ownership = new Ownership(member.partitionTable());
         Duration lease =
                 config.strictLease() ? HazelcastSettings.longestTtl(hazelcast.getConfig(), config) : Duration.ZERO;
         // One that waited for all of its time at the old owner, behind another one that did.
@@ -110,7 +138,7 @@ public final class MemberStores implements AutoCloseable {
         Map<String, Standbys> standbys = config.shards().stream()
                 .collect(Collectors.toMap(
                         ShardConfig::name, shard -> new Standbys(shard, connections, standbyConnections)));
-        HeapLimits heapLimits = HeapLimits.ofThisJvm(config.maps().stream()
+        HeapLimits heapLimits = HeapLimits.ofThisJvm(config.tables().stream()
                 .mapToInt(GridMapConfig::maxValueBytes)
                 .max()
                 .orElse(0));
@@ -129,76 +157,133 @@ public final class MemberStores implements AutoCloseable {
                             migrationRetries,
                             metrics,
                             config.write(),
+                            CommitGuard.of(config),
                             config.read(),
                             config.attempts().maxClockSkew(),
                             threads,
                             loadBudgets.next()));
         }
-        this.lanesByPartition = new ShardLanes[shardMap.partitionCount()];
-        for (int partition = 0; partition < lanesByPartition.length; partition++) {
-            lanesByPartition[partition] = Objects.requireNonNull(lanes.get(shardMap.shardOf(partition)));
+        this.routes = new Routes(shardMap, config.shardsOfUserTables());
+        this.mapLanes = mapLanes();
+        this.feeds = new ChangeFeeds(member, routes);
+        for (ShardConfig shard : config.shards()) {
+            ShardPool pool = pools.get(config.shards().indexOf(shard));
+            FeedMember ofFeed = new MemberOfFeed(
+                    member,
+                    config,
+                    membership,
+                    Objects.requireNonNull(writers.get(shard.name())),
+                    Objects.requireNonNull(lanes.get(shard.name())),
+                    this::wire);
+            feeds.watch(config, pool, Objects.requireNonNull(primaries.get(shard)), ofFeed, meters);
         }
-        Set<String> maps = config.maps().stream().map(GridMapConfig::name).collect(Collectors.toSet());
         this.heap = new HeapGuard(
-                engine,
-                maps,
-                lanesByPartition,
+                member,
+                config.storedMaps(),
+                mapLanes,
                 heapLimits,
                 new Overloads(Refusals.of(hazelcast)::answer, migrationRetries::mayCome),
                 meters);
-        heap.start();
-        List<MapTable> tables = config.maps().stream().map(MapTable::of).toList();
         this.loads = new MapLoads(
-                engine, tables, pools, config.read().timeout(), SpareMemory.of(engine, heap::isShortOfRoom));
-        boolean canLoad =
-                threads.correctHazelcast(lanesByPartition, maps, refreshed(engine), loads, GetCounts.of(meters));
+                member,
+                map -> Table.of(config.map(map).orElseThrow()),
+                pools,
+                config.read().timeout(),
+                SpareMemory.of(member, heap::isShortOfRoom));
+        this.wholeMapCalls = new StoredCalls(
+                member,
+                config,
+                new Scanners(config, routes, primaries, connections),
+                heapLimits,
+                Refusals.of(hazelcast)::answer);
+        patches.answerFromRows(wholeMapCalls);
+        boolean canLoad = patches.install(
+                mapLanes,
+                heap,
+                this::refreshAhead,
+                loads,
+                GetCounts.of(meters),
+                HazelcastSettings.ofStoredMaps(hazelcast.getConfig(), config));
         new GridStart(
                         config.maps(),
                         loads,
-                        () -> engine.getClusterService().isJoined() && membership.hearsMajority(),
+                        () -> member.isJoined() && membership.hearsMajority(),
                         membership::isMaster,
-                        () -> engine.getClusterService().getSize() >= config.members()
-                                && !((InternalPartitionServiceImpl) engine.getPartitionService()).hasOnGoingMigration())
+                        () -> member.clusterSize() >= config.members()
+                                && !member.hasOngoingMigration()
+                                && feeds.haveBegun())
                 .watch(canLoad);
-        this.threads = threads;
+        List<Table> expiring = config.tables().stream()
+                .filter(GridMapConfig::rowsExpire)
+                .map(Table::of)
+                .toList();
         this.purge = new TombstonePurge(
                 pools,
-                tables,
+                config.tables().stream().map(Table::of).toList(),
                 config.attempts().tombstoneRetention(),
-                () -> engine.getClusterService().isJoined() && membership.isMaster());
-        noteGains(engine, shardMap, migrationRetries);
-        OrderedLeave leave = new OrderedLeave();
-        services(engine).registerService(OrderedLeave.SERVICE_NAME, leave);
+                () -> member.isJoined() && membership.isMaster());
+        PartitionGains.watch(
+                member,
+                partition -> routes.shardsOf(partition).stream()
+                        .map(shard -> Objects.requireNonNull(writers.get(shard)))
+                        .toList(),
+                migrationRetries,
+                feeds::gains);
+        OrderedLeave leave = OrderedLeave.watch(member);
         pools.forEach(pool -> keepers.add(new WriterKeeper(
-                pool,
-                Objects.requireNonNull(writers.get(pool.shard())),
-                engine.getClusterService()::isJoined,
-                leave::begun)));
+                pool, Objects.requireNonNull(writers.get(pool.shard())), member::isJoined, leave::begun)));
         purge.start();
-        this.memoryOnly = MemoryOnlyMaps.watch(engine, config, meters);
+        feeds.start();
+        this.expiryPurges = pools.stream()
+                .map(pool -> new ExpiryPurge(pool, expiring, () -> writablePartitions(member), new RowEnds(member)))
+                .toList();
+        expiryPurges.forEach(ExpiryPurge::start);
+        this.memoryOnly = MemoryOnlyMaps.watch(member, config, meters);
     }
 
-    private Map<String, RefreshAhead> refreshed(NodeEngineImpl engine) {
-        return config.maps().stream()
-                .filter(map -> map.refreshAhead() > 0)
-                .collect(Collectors.toMap(
-                        GridMapConfig::name,
-                        map -> new RefreshAhead(
-                                engine, map.name(), map.refreshAhead(), new BackgroundLoads(wire(map.name())))));
+    private List<Integer> writablePartitions(MemberInternals member) {
+        return member.isJoined() && membership.hearsMajority()
+                ? IntStream.range(0, config.partitions())
+                        .filter(partition -> ownership.of(partition) == Ownership.State.MINE)
+                        .boxed()
+                        .toList()
+                : List.of();
     }
 
-    private void noteGains(NodeEngineImpl engine, ShardMap shardMap, MigrationRetries migrationRetries) {
-        InternalPartitionServiceImpl partitions = (InternalPartitionServiceImpl) engine.getPartitionService();
-        PartitionGains gains = new PartitionGains(
-                partitions,
-                () -> engine.getLocalMember().getUuid(),
-                partition -> Objects.requireNonNull(writers.get(shardMap.shardOf(partition))),
-                migrationRetries);
-        services(engine).registerService(PartitionGains.SERVICE_NAME, gains);
+    /** Called for each partition of a map, which all share the result. */
+    private @Nullable RefreshAhead refreshAhead(String map) {
+        double share = config.map(map).orElseThrow().refreshAhead();
+        if (share == 0) {
+            return null;
+        }
+        MemberInternals member = MemberInternals.of(hazelcast);
+        if (!refreshed.containsKey(map)) {
+            refreshed.keySet().retainAll(new MemberMaps(member).names()); // A pattern's maps come and go.
+        }
+        return refreshed.computeIfAbsent(
+                map, absent -> new RefreshAhead(member, map, share, new BackgroundLoads(wire(map))));
     }
 
-    private static ServiceManagerImpl services(NodeEngineImpl engine) {
-        return (ServiceManagerImpl) engine.getServiceManager();
+    /** Hazelcast does not tell the application that it ignores such settings. */
+    private void warnOfIgnoredSettings(GridMapConfig map) {
+        if (new MemberMaps(MemberInternals.of(hazelcast)).hasDynamicSettings(map.name())) {
+            log.warn(
+                    "The settings that were added at run time for map {} have no effect, because {} writes it through."
+                            + " Put them into hazelcast.yaml",
+                    map.name(),
+                    map.setting());
+        }
+    }
+
+    private MapLanes mapLanes() {
+        Function<String, ShardLanes> ofShard = shard -> Objects.requireNonNull(lanes.get(shard));
+        return new MapLanes(
+                IntStream.range(0, config.partitions())
+                        .mapToObj(routes.shardMap()::shardOf)
+                        .map(ofShard)
+                        .toList(),
+                routes.shardsOfUserTables().entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, map -> ofShard.apply(map.getValue()))));
     }
 
     /** @throws RefusedException if throughline.yaml has no such map */
@@ -206,16 +291,21 @@ public final class MemberStores implements AutoCloseable {
         GridMapConfig mapConfig = config.map(map)
                 .orElseThrow(() -> new RefusedException(
                         ErrorCode.MAP_UNDECLARED, "nothing was stored, as " + config.missing(map), null));
+        if (mapConfig.sharesTable()) {
+            warnOfIgnoredSettings(mapConfig);
+        }
         return new MapWiring(
                 hazelcast,
                 OpenedAttempts.of(hazelcast),
-                MapTable.of(mapConfig),
-                ValueCodec.of(mapConfig),
-                lanesByPartition,
+                Table.of(mapConfig),
+                mapLanes,
                 config.write().timeout(),
                 config.read().timeout(),
                 evictions,
-                ownership);
+                ownership,
+                !config.switchedOff().contains(Patch.SHARED_COMMITS),
+                id -> schemas != null && schemas.isStored(id),
+                feeds);
     }
 
     /**
@@ -277,14 +367,28 @@ public final class MemberStores implements AutoCloseable {
         return loads.progress();
     }
 
+    public List<FeedStatus> changeFeeds() {
+        return feeds.statuses();
+    }
+
+    public List<PatchStatus> patches() {
+        return patches.statuses();
+    }
+
     /** Finishes what is under way. To be called when Hazelcast calls no store any more. */
     @Override
     public void close() {
+        feeds.close();
         purge.close();
+        expiryPurges.forEach(ExpiryPurge::close);
+        if (schemas != null) {
+            schemas.close();
+        }
         heap.close();
         loads.close();
+        wholeMapCalls.close();
         lanes.values().forEach(ShardLanes::close);
-        threads.close();
+        patches.close();
         keepers.forEach(WriterKeeper::end);
         long end = System.nanoTime() + FAREWELL.toNanos();
         keepers.forEach(keeper -> keeper.awaitEnd(Duration.ofNanos(end - System.nanoTime())));

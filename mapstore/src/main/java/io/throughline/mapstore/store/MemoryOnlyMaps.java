@@ -1,15 +1,14 @@
 package io.throughline.mapstore.store;
 
-import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.MapServiceContext;
-import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.settings.UndeclaredMapSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,18 +20,18 @@ final class MemoryOnlyMaps {
 
     private static final Logger log = LoggerFactory.getLogger(MemoryOnlyMaps.class);
 
-    private final NodeEngineImpl engine;
+    private final MemberInternals member;
     private final GridConfig config;
     private volatile List<String> names = List.of();
 
-    private MemoryOnlyMaps(NodeEngineImpl engine, GridConfig config) {
-        this.engine = engine;
+    private MemoryOnlyMaps(MemberInternals member, GridConfig config) {
+        this.member = member;
         this.config = config;
     }
 
     /** It searches for as long as the member lives. */
-    static MemoryOnlyMaps watch(NodeEngineImpl engine, GridConfig config, MeterRegistry meters) {
-        MemoryOnlyMaps maps = new MemoryOnlyMaps(engine, config);
+    static MemoryOnlyMaps watch(MemberInternals member, GridConfig config, MeterRegistry meters) {
+        MemoryOnlyMaps maps = new MemoryOnlyMaps(member, config);
         Gauge.builder(
                         "throughline.maps.undeclared",
                         maps,
@@ -41,19 +40,19 @@ final class MemoryOnlyMaps {
                 .strongReference(true)
                 .register(meters);
         if (config.undeclaredMaps() == null) {
-            var unused = engine.getExecutionService().scheduleWithRepetition(maps::search, 1, 1, TimeUnit.SECONDS);
+            member.repeat(maps::search, Duration.ofSeconds(1));
         }
         return maps;
     }
 
     private void search() {
-        MapService service = engine.getService(MapService.SERVICE_NAME);
-        MapServiceContext context = service.getMapServiceContext();
         Set<String> told = Set.copyOf(names);
-        names = context.getMapContainers().keySet().stream()
-                .filter(map -> UndeclaredMapSettings.leaveInMemory(engine.getConfig(), map))
-                .sorted()
-                .toList();
+        names = new MemberMaps(member)
+                .names().stream()
+                        .filter(map -> UndeclaredMapSettings.leaveInMemory(
+                                member.hazelcast().getConfig(), map))
+                        .sorted()
+                        .toList();
         names.stream()
                 .filter(map -> !told.contains(map))
                 .forEach(map -> log.warn(

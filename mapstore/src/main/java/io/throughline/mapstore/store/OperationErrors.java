@@ -1,12 +1,8 @@
 package io.throughline.mapstore.store;
 
 import com.hazelcast.core.HazelcastException;
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.map.impl.operation.BaseRemoveOperation;
-import com.hazelcast.map.impl.operation.MapOperation;
-import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
 import io.throughline.mapstore.ErrorCode;
-import io.throughline.mapstore.hazelcast.StoreErrors;
+import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 
@@ -14,15 +10,14 @@ import io.throughline.mapstore.row.RowOperation.Verb;
 record OperationErrors(MapWiring map, Refusals refusals) implements StoreErrors {
 
     @Override
-    public HazelcastException refused(MapOperation operation, String key, ErrorCode code, String what, String wayOut) {
-        return refusals.answer(rowOperation(operation, key).refused(code, what, wayOut, null));
+    public HazelcastException refused(Call call, String key, ErrorCode code, String what, String wayOut) {
+        return refusals.answer(rowOperation(call, key).refused(code, what, wayOut, null));
     }
 
     @Override
-    public HazelcastException movedAfterStore(MapOperation operation, Data key) {
-        String text = operation.getNodeEngine().toObject(key);
-        map.evict(text);
-        return refusals.answer(rowOperation(operation, text)
+    public HazelcastException movedAfterStore(Call call, Object key) {
+        map.evict(key);
+        return refusals.answer(rowOperation(call, map.table().keyType().print(key))
                 .unknown(
                         ErrorCode.PARTITION_MOVED,
                         "the partition moved during the store, and repeating this call could apply it twice",
@@ -30,11 +25,11 @@ record OperationErrors(MapWiring map, Refusals refusals) implements StoreErrors 
                         null));
     }
 
-    private RowOperation rowOperation(MapOperation operation, String key) {
-        Verb write = operation instanceof BaseRemoveOperation ? Verb.REMOVE : Verb.PUT;
-        int partition = operation.getPartitionId();
+    private RowOperation rowOperation(Call call, String key) {
+        Verb write = call.removes() ? Verb.REMOVE : Verb.PUT;
+        int partition = call.partition();
         return new RowOperation(
-                operation instanceof ReadonlyOperation ? Verb.LOAD : write,
+                call.reads() ? Verb.LOAD : write,
                 map.table().map(),
                 key,
                 partition,

@@ -1,12 +1,7 @@
 package io.throughline.mapstore.store;
 
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.IsPartitionLoadedOperationFactory;
-import com.hazelcast.map.impl.operation.LoadAllOperation;
-import com.hazelcast.spi.impl.NodeEngineImpl;
-import com.hazelcast.spi.impl.operationservice.OperationService;
-import io.throughline.mapstore.statement.KeysStatement.StoredKey;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.table.Table.Pages.StoredKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,17 +19,15 @@ final class OwnersOfKeys {
     private static final long BYTES_AT_A_TIME = 8 << 20;
     private static final long LOOK_AGAIN_NANOS = 2_000_000;
 
-    private final NodeEngineImpl engine;
-    private final OperationService operations;
+    private final MemberMaps maps;
     private final String map;
     private final SpareMemory memory;
     private final List<CompletableFuture<?>> sent = new ArrayList<>();
     private final Map<Integer, Long> underWay = new HashMap<>();
     private int loaded;
 
-    OwnersOfKeys(NodeEngineImpl engine, String map, SpareMemory memory) {
-        this.engine = engine;
-        this.operations = engine.getOperationService();
+    OwnersOfKeys(MemberMaps maps, String map, SpareMemory memory) {
+        this.maps = maps;
         this.map = map;
         this.memory = memory;
     }
@@ -50,8 +43,8 @@ final class OwnersOfKeys {
         underWay.clear();
         Map<Integer, Parcel> parcels = new HashMap<>();
         for (StoredKey stored : keys) {
-            Data key = engine.toData(stored.key());
-            int partition = engine.getPartitionService().getPartitionId(key);
+            Object key = stored.key().toObject();
+            int partition = maps.partitionOf(key);
             Parcel parcel = parcels.computeIfAbsent(partition, Parcel::new);
             parcel.add(key, stored.bytes());
             if (parcel.bytes >= BYTES_OF_A_PARTITION) {
@@ -69,14 +62,14 @@ final class OwnersOfKeys {
     /** Keys of one partition. */
     private static final class Parcel {
         final int partition;
-        final List<Data> keys = new ArrayList<>();
+        final List<Object> keys = new ArrayList<>();
         long bytes;
 
         Parcel(int partition) {
             this.partition = partition;
         }
 
-        void add(Data key, int valueBytes) {
+        void add(Object key, int valueBytes) {
             keys.add(key);
             bytes += Math.max(LEAST_BYTES, valueBytes);
         }
@@ -89,16 +82,14 @@ final class OwnersOfKeys {
         }
         loaded += parcel.keys.size();
         underWay.merge(parcel.partition, parcel.bytes, Long::sum);
-        sent.add(operations.invokeOnPartitionAsync(
-                MapService.SERVICE_NAME, new LoadAllOperation(map, parcel.keys, false), parcel.partition));
+        sent.add(maps.beginLoad(map, parcel.partition, parcel.keys));
     }
 
     private void awaitAllBut(long bytes) throws Exception {
         while (underWay.values().stream().mapToLong(Long::longValue).sum() > Math.max(0, bytes)) {
             sent.forEach(CompletableFuture::join);
             sent.clear();
-            Map<Integer, Boolean> loaded = operations.invokeOnPartitions(
-                    MapService.SERVICE_NAME, new IsPartitionLoadedOperationFactory(map), underWay.keySet());
+            Map<Integer, Boolean> loaded = maps.areLoaded(map, underWay.keySet());
             if (!underWay.keySet().removeIf(partition -> Boolean.TRUE.equals(loaded.get(partition)))) {
                 LockSupport.parkNanos(this, LOOK_AGAIN_NANOS);
             }

@@ -2,6 +2,7 @@ package io.throughline.mapstore.store;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.spi.exception.RetryableException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.ErrorCode;
@@ -15,8 +16,8 @@ import java.util.Set;
 /** Counts what a member's stores answer with a code, as the log leaves most of it out. Thread-safe. */
 final class Refusals {
 
-    /** One is a client's own; the other makes Hazelcast ask the next owner, and no client hears of it. */
-    private static final Set<ErrorCode> NOT_ANSWERED = EnumSet.of(ErrorCode.CLIENT_CLOSED, ErrorCode.PARTITION_MOVED);
+    /** A client makes this code itself. */
+    private static final Set<ErrorCode> NOT_ANSWERED = EnumSet.of(ErrorCode.CLIENT_CLOSED);
 
     private final Map<ErrorCode, Counter> counters = new EnumMap<>(ErrorCode.class);
 
@@ -44,10 +45,12 @@ final class Refusals {
 
     /** Counts it, and makes of it what a client understands. */
     HazelcastException answer(ThroughlineException failure) {
+        HazelcastException error = ClientErrors.of(failure);
         Counter counter = counters.get(failure.code());
-        if (counter != null) {
+        // Hazelcast sends a retryable operation to the partition's new owner, and the caller does not hear of it.
+        if (counter != null && !(error instanceof RetryableException)) {
             counter.increment();
         }
-        return ClientErrors.of(failure);
+        return error;
     }
 }

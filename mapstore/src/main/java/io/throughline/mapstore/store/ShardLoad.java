@@ -6,8 +6,8 @@ import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.statement.KeysStatement;
-import io.throughline.mapstore.statement.KeysStatement.StoredKey;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Pages.StoredKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,8 +31,11 @@ final class ShardLoad implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(ShardLoad.class);
     private static final long TELL_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** One query reads 2 MB. */
+    private static final int PAGES_EACH = 250;
+
     private final ShardPool pool;
-    private final KeysStatement statement;
+    private final Table table;
     private final InitialLoad which;
     private final OwnersOfKeys owners;
     private final SpareMemory memory;
@@ -52,7 +55,7 @@ final class ShardLoad implements Runnable {
      */
     ShardLoad(
             ShardPool pool,
-            KeysStatement statement,
+            Table table,
             InitialLoad which,
             OwnersOfKeys owners,
             SpareMemory memory,
@@ -60,7 +63,7 @@ final class ShardLoad implements Runnable {
             Duration patience,
             BooleanSupplier closed) {
         this.pool = pool;
-        this.statement = statement;
+        this.table = table;
         this.which = which;
         this.owners = owners;
         this.memory = memory;
@@ -81,7 +84,7 @@ final class ShardLoad implements Runnable {
 
     /** As {@link #run}, and does nothing. */
     void awaitShard() {
-        pages = insist(() -> query(statement::pages));
+        pages = insist(() -> query(table.pages()::count));
     }
 
     private void load() {
@@ -89,15 +92,15 @@ final class ShardLoad implements Runnable {
         long room = memory.entriesOf(map()) / shards;
         String since = which == InitialLoad.RECENT
                 ? insist(() ->
-                        query(connection -> statement.newest(connection, pages, room, memory.allBytes() / shards)))
-                : KeysStatement.EVER;
+                        query(connection -> table.pages().newest(connection, pages, room, memory.allBytes() / shards)))
+                : Table.Pages.EVER;
         while (page < pages) {
             if (entries.get() >= room || memory.isFull()) {
                 remark = "memory has no room for more";
                 break;
             }
             entries.addAndGet(insist(() -> loadPages(since)));
-            page = KeysStatement.next(page);
+            page = end();
             tell();
         }
         log.info("{} of {}: {} entries loaded{}", map(), pool.shard(), entries, remark.isEmpty() ? "" : "; " + remark);
@@ -105,8 +108,12 @@ final class ShardLoad implements Runnable {
 
     /** Without a connection while the owners load: they need it. */
     private int loadPages(String since) throws Exception {
-        List<StoredKey> keys = query(connection -> statement.keys(connection, page, since));
+        List<StoredKey> keys = query(connection -> table.pages().keys(connection, page, end(), since));
         return owners.load(keys);
+    }
+
+    private long end() {
+        return page + PAGES_EACH;
     }
 
     private <T> T query(Query<T> query) throws SQLException {
@@ -156,7 +163,7 @@ final class ShardLoad implements Runnable {
     }
 
     String map() {
-        return statement.table().map();
+        return table.map();
     }
 
     long entries() {

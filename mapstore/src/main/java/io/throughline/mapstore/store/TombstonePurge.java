@@ -2,8 +2,7 @@ package io.throughline.mapstore.store;
 
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.PurgeStatement;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -23,14 +22,17 @@ final class TombstonePurge implements AutoCloseable {
     private static final int LOOKS_A_RETENTION = 4;
     private static final Duration BETWEEN_SLICES = Duration.ofMillis(50);
 
+    /** One statement looks at 8 MB, which takes a few milliseconds. */
+    private static final int PAGES_EACH = 1_000;
+
     private final List<ShardPool> pools;
-    private final List<MapTable> tables;
+    private final List<Table> tables;
     private final Duration retention;
     private final BooleanSupplier ours;
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param ours whether it is this member that does it now */
-    TombstonePurge(List<ShardPool> pools, List<MapTable> tables, Duration retention, BooleanSupplier ours) {
+    TombstonePurge(List<ShardPool> pools, List<Table> tables, Duration retention, BooleanSupplier ours) {
         this.pools = pools;
         this.tables = tables;
         this.retention = retention;
@@ -59,38 +61,34 @@ final class TombstonePurge implements AutoCloseable {
     int purge() {
         int purged = 0;
         for (ShardPool pool : pools) {
-            for (MapTable table : tables) {
-                purged += purge(pool, new PurgeStatement(table));
+            for (Table table : tables) {
+                purged += purge(pool, table);
             }
         }
         return purged;
     }
 
-    private int purge(ShardPool pool, PurgeStatement statement) {
+    private int purge(ShardPool pool, Table table) {
         int purged = 0;
         try {
-            long pages = pages(pool, statement);
-            for (long page = 0; page < pages; page = PurgeStatement.next(page)) {
+            long pages = pages(pool, table);
+            for (long page = 0; page < pages; page += PAGES_EACH) {
                 try (ShardConnection connection = pool.connect()) {
-                    purged += statement.purge(connection.jdbc(), page, retention);
+                    purged += table.tombstones().purge(connection.jdbc(), page, page + PAGES_EACH, retention);
                 }
                 if (ended(BETWEEN_SLICES)) {
                     break;
                 }
             }
         } catch (SQLException e) {
-            log.debug(
-                    "tombstones of {} on {} stay until the next look",
-                    statement.table().map(),
-                    pool.shard(),
-                    e);
+            log.debug("tombstones of {} on {} stay until the next look", table.map(), pool.shard(), e);
         }
         return purged;
     }
 
-    private static long pages(ShardPool pool, PurgeStatement statement) throws SQLException {
+    private static long pages(ShardPool pool, Table table) throws SQLException {
         try (ShardConnection connection = pool.connect()) {
-            return statement.pages(connection.jdbc());
+            return table.tombstones().pages(connection.jdbc());
         }
     }
 

@@ -29,6 +29,7 @@ final class WritesTogether<W> {
     private final BiConsumer<W, Object> await;
     private final Consumer<Object> evict;
     private final ToLongFunction<W> weigh;
+    private final int atATime;
     private final Map<Object, W> underWay = new LinkedHashMap<>();
     private long bytes;
     private final List<Object> written = new ArrayList<>();
@@ -37,17 +38,24 @@ final class WritesTogether<W> {
     /**
      * @param await evicts by itself what may be written or not
      * @param weigh in bytes
+     * @param shareCommits false to wait for each write before the next one is sent
      */
-    WritesTogether(Consumer<W> send, BiConsumer<W, Object> await, Consumer<Object> evict, ToLongFunction<W> weigh) {
+    WritesTogether(
+            Consumer<W> send,
+            BiConsumer<W, Object> await,
+            Consumer<Object> evict,
+            ToLongFunction<W> weigh,
+            boolean shareCommits) {
         this.send = send;
         this.await = await;
         this.evict = evict;
         this.weigh = weigh;
+        this.atATime = shareCommits ? AT_A_TIME : 1;
     }
 
     /** @param write called once at most: an attempt can be taken from its value once */
     void add(Object key, Supplier<W> write) {
-        if (underWay.size() == AT_A_TIME || bytes >= BYTES_AT_A_TIME) {
+        if (underWay.size() == atATime || bytes >= BYTES_AT_A_TIME) {
             awaitAll();
         }
         if (failure != null) {

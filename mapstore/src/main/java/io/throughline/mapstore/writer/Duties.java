@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * What a member owes a shard before its next statement there. A state machine without I/O: what is owed stays owed,
  * whatever becomes of the operation that met it, until it is marked as done. Thread-safe.
  */
-final class Duties {
+public final class Duties {
 
     /** How a partition came to this member. */
-    enum Gain {
+    public enum Gain {
         /** Its owner is alive and handed it over: what it has sent must be refused, the owner itself not. */
         HANDED_OVER,
         /** Its owner left the cluster, though this member's list may not show it yet. */

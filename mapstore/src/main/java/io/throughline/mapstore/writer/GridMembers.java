@@ -2,14 +2,13 @@ package io.throughline.mapstore.writer;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
-import com.hazelcast.cluster.impl.MemberImpl;
-import com.hazelcast.internal.cluster.impl.JoinRequest;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -46,9 +45,16 @@ public final class GridMembers {
         this.shards = List.copyOf(shards);
     }
 
-    /** Has a member say whose it is. To be called before it joins: Hazelcast allows no change of a member afterwards. */
-    public void mark(MemberImpl member) {
-        member.setAttribute(ATTRIBUTE, grid);
+    /** A member that asks to join. */
+    public record Applicant(Address address, Map<String, String> attributes, boolean lite) {}
+
+    /** The member attributes by which a member shows that it belongs to this grid. */
+    public Map<String, String> attributes() {
+        return Map.of(ATTRIBUTE, grid);
+    }
+
+    public static boolean namesItsGrid(Member member) {
+        return member.getAttribute(ATTRIBUTE) != null;
     }
 
     /** Told the address of each member that may not join, and why. */
@@ -57,10 +63,10 @@ public final class GridMembers {
     }
 
     /** As {@link #refusal}, of a request that is being answered. */
-    public @Nullable String answer(JoinRequest request, Collection<Member> present) {
+    public @Nullable String answer(Applicant request, Collection<Member> present) {
         String refusal = refusal(request, present);
         if (refusal != null) {
-            refusalListeners.forEach(listener -> listener.accept(text(request.getAddress()), refusal));
+            refusalListeners.forEach(listener -> listener.accept(text(request.address()), refusal));
         }
         return refusal;
     }
@@ -69,18 +75,18 @@ public final class GridMembers {
      * Why a member may not join; null if it may. Members of the first release come back in for as long as one of them is there,
      * as in a rolling restart; a lite member owns no partitions.
      */
-    public @Nullable String refusal(JoinRequest request, Collection<Member> present) {
-        String other = request.getAttributes().get(ATTRIBUTE);
+    public @Nullable String refusal(Applicant request, Collection<Member> present) {
+        String other = request.attributes().get(ATTRIBUTE);
         if (grid.equals(other)) {
             return null;
         }
-        String who = "member " + text(request.getAddress()) + " may not join: ";
+        String who = "member " + text(request.address()) + " may not join: ";
         if (other != null) {
             return who + "its shards are those of grid " + other + ", and this cluster's those of grid " + grid
                     + ". Correct join in its hazelcast.yaml, or shards in its throughline.yaml; a cluster-name of its own keeps a"
                     + " grid apart from its neighbours";
         }
-        if (request.isLiteMember() || present.stream().anyMatch(GridMembers::mayBeOfTheFirstRelease)) {
+        if (request.lite() || present.stream().anyMatch(GridMembers::mayBeOfTheFirstRelease)) {
             return null;
         }
         return who

@@ -19,7 +19,7 @@ public final class MigrationRetries {
     }
 
     /** What was under way in this partition is run again from now on. */
-    void expect(int partition) {
+    public void expect(int partition) {
         expected.begin(partition, System.nanoTime());
     }
 

@@ -1,9 +1,5 @@
 package io.throughline.mapstore.writer;
 
-import com.hazelcast.internal.partition.InternalPartition;
-import com.hazelcast.internal.partition.InternalPartitionService;
-import com.hazelcast.internal.partition.PartitionReplica;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,26 +15,20 @@ public final class Ownership {
         NOT_MINE
     }
 
-    private final InternalPartitionService partitions;
+    private final PartitionTable partitions;
     private final Set<UUID> everPlaced = ConcurrentHashMap.newKeySet();
 
-    public Ownership(InternalPartitionService partitions) {
+    public Ownership(PartitionTable partitions) {
         this.partitions = partitions;
     }
 
     public State of(int partition) {
-        InternalPartition state = partitions.getPartition(partition, false);
-        // The flag before the owner: it is set before a migration begins and cleared after the table has changed.
-        boolean migrating = state.isMigrating();
-        if (!state.isLocal()) {
-            return State.NOT_MINE;
-        }
-        return migrating || state.isMigrating() ? State.MIGRATING : State.MINE;
+        return partitions.stateOf(partition);
     }
 
     /** To be called now and then, for {@link #tableShows}. */
     void notePlaces() {
-        everPlaced.addAll(holders());
+        everPlaced.addAll(partitions.holders());
     }
 
     /**
@@ -55,18 +45,6 @@ public final class Ownership {
         if (!membership.mayMigrate()) {
             expected.retainAll(everPlaced);
         }
-        return holders().containsAll(expected);
-    }
-
-    private Set<UUID> holders() {
-        Set<UUID> holders = new HashSet<>();
-        for (InternalPartition partition : partitions.getInternalPartitions()) {
-            for (PartitionReplica replica : partition.getReplicasCopy()) {
-                if (replica != null) {
-                    holders.add(replica.uuid());
-                }
-            }
-        }
-        return holders;
+        return partitions.holders().containsAll(expected);
     }
 }

@@ -88,12 +88,12 @@ public final class ShardWriter {
     }
 
     /** A partition is about to become this member's. Must be called before it does. */
-    void gained(int partition, UUID from, Gain gain) {
+    public void gained(int partition, UUID from, Gain gain) {
         session().duties().gained(partition, from, gain);
     }
 
     /** As {@link #gained}, of a member that left, and that the partition table has forgotten already. */
-    void orphaned(int partition) {
+    public void orphaned(int partition) {
         session().duties().orphaned(partition);
     }
 

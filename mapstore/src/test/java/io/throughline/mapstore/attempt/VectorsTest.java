@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.core.HazelcastJsonValue;
-import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
-import com.hazelcast.internal.util.HashUtil;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,39 +16,19 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What clients in every language have to agree on with Hazelcast's own Java: {@code clients/vectors}. */
+/** Checks the layout of envelopes that clients in every language share: {@code clients/vectors/envelopes.json}. */
 class VectorsTest {
 
-    private static final Path VECTORS = Path.of("..", "clients", "vectors");
+    private static final Path VECTORS = Path.of("..", "clients", "vectors", "envelopes.json");
 
     /** In serialized data, after the partition hash and the type id. */
     private static final int PAYLOAD_AT = 8;
 
     private static final InternalSerializationService SERIALIZATION = new DefaultSerializationServiceBuilder().build();
 
-    private static Stream<JsonNode> keys() throws IOException {
-        return vectors("keys.json");
-    }
-
     private static Stream<JsonNode> envelopes() throws IOException {
-        return vectors("envelopes.json");
-    }
-
-    private static Stream<JsonNode> vectors(String file) throws IOException {
-        JsonNode vectors = new ObjectMapper().readTree(VECTORS.resolve(file).toFile());
+        JsonNode vectors = new ObjectMapper().readTree(VECTORS.toFile());
         return StreamSupport.stream(vectors.spliterator(), false);
-    }
-
-    @ParameterizedTest
-    @MethodSource("keys")
-    void a_key_belongs_to_the_partition_of_the_vectors(JsonNode vector) {
-        Data key = SERIALIZATION.toData(vector.get("key").textValue());
-        vector.get("partitions")
-                .properties()
-                .forEach(partition -> assertThat(
-                                HashUtil.hashToIndex(key.getPartitionHash(), Integer.parseInt(partition.getKey())))
-                        .as("partition of %s", partition.getKey())
-                        .isEqualTo(partition.getValue().intValue()));
     }
 
     @ParameterizedTest

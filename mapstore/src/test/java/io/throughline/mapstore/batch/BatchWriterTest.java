@@ -11,15 +11,16 @@ import com.hazelcast.internal.partition.InternalPartition;
 import com.hazelcast.internal.partition.InternalPartitionService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.hazelcast.access.MemberPartitions;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.Membership;
 import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.Ownership;
@@ -45,16 +46,16 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** What becomes of a batch while its shard can't be reached. */
 class BatchWriterTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final int MINE = 1;
     private static final int ON_ITS_WAY = 2;
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ShardPool pool = new ShardPool("shard-1", nobodyListens(), 1, 1, Duration.ofMillis(250), meters);
-    private final Ownership ownership = new Ownership(stub(
+    private final Ownership ownership = new Ownership(new MemberPartitions(stub(
             InternalPartitionService.class,
-            (self, method, arguments) -> partition(((Integer) arguments[0]).intValue() == ON_ITS_WAY)));
+            (self, method, arguments) -> partition(((Integer) arguments[0]).intValue() == ON_ITS_WAY))));
     private final Member member = stub(Member.class, (self, method, arguments) -> new UUID(0, 1));
     private final Cluster cluster = stub(Cluster.class, (self, method, arguments) -> member);
     private final Membership membership =
@@ -68,7 +69,7 @@ class BatchWriterTest {
                 new ShardWriter("shard-1", membership, ownership, Duration.ZERO, shard -> {}),
                 new MigrationRetries(ownership, LONG),
                 new ShardMetrics(meters, "shard-1"),
-                OnDegraded.REFUSE,
+                CommitGuard.STANDBYS,
                 LONG,
                 locked);
     }
@@ -153,8 +154,8 @@ class BatchWriterTest {
     }
 
     private static PendingWrite write(String key, int partition, Duration timeout) {
-        RowOperation operation = new RowOperation(Verb.PUT, "kv", key, partition, "shard-1");
-        return new PendingWrite(new RowWrite(operation, KV, new ColumnValue("v", 1), null), timeout);
+        RowAddress row = RowAddress.of(Verb.PUT, KV, key, partition, "shard-1");
+        return new PendingWrite(new RowWrite(row, new ColumnValue("v", 1), null), timeout);
     }
 
     private static PGSimpleDataSource nobodyListens() {

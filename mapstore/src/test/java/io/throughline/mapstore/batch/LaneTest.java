@@ -10,10 +10,10 @@ import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class LaneTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     private final List<List<String>> batches = Collections.synchronizedList(new ArrayList<>());
     private final Set<String> onTheirWay = ConcurrentHashMap.newKeySet();
@@ -56,14 +56,15 @@ class LaneTest {
     }
 
     private List<PendingWrite> recordAndSucceed(List<PendingWrite> batch) {
-        batches.add(batch.stream().map(Pending::key).toList());
+        batches.add(batch.stream().map(write -> write.key().text()).toList());
         firstBatchBegan.countDown();
         awaitQuietly(firstBatchMayEnd);
-        if (batch.stream().anyMatch(write -> write.key().equals("at fault"))) {
+        if (batch.stream().anyMatch(write -> write.key().text().equals("at fault"))) {
             throw new OutOfMemoryError("as a batch may meet");
         }
-        List<PendingWrite> later =
-                batch.stream().filter(write -> onTheirWay.contains(write.key())).toList();
+        List<PendingWrite> later = batch.stream()
+                .filter(write -> onTheirWay.contains(write.key().text()))
+                .toList();
         batch.stream().filter(write -> !later.contains(write)).forEach(Pending::succeed);
         return later;
     }
@@ -84,8 +85,8 @@ class LaneTest {
     }
 
     private static PendingWrite put(String key, Duration timeout) {
-        RowOperation operation = new RowOperation(Verb.PUT, "kv", key, 7, "shard-1");
-        return new PendingWrite(new RowWrite(operation, KV, new ColumnValue("v", 1), null), timeout);
+        RowAddress row = RowAddress.of(Verb.PUT, KV, key, 7, "shard-1");
+        return new PendingWrite(new RowWrite(row, new ColumnValue("v", 1), null), timeout);
     }
 
     private PendingWrite offer(String key) {

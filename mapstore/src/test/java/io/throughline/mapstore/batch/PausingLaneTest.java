@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class PausingLaneTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int ROUNDS = 10;
     private static final int ROWS = 8;
 
@@ -91,9 +91,8 @@ class PausingLaneTest {
     }
 
     private PendingWrite offer(String key) {
-        RowOperation operation = new RowOperation(Verb.PUT, "kv", key, 7, "shard-1");
-        PendingWrite write =
-                new PendingWrite(new RowWrite(operation, KV, new ColumnValue("v", 1), null), Duration.ofSeconds(30));
+        RowAddress row = RowAddress.of(Verb.PUT, KV, key, 7, "shard-1");
+        PendingWrite write = new PendingWrite(new RowWrite(row, new ColumnValue("v", 1), null), Duration.ofSeconds(30));
         assertThat(lane.offer(write)).isTrue();
         return write;
     }

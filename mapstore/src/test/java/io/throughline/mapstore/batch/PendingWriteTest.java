@@ -9,16 +9,17 @@ import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
+import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class PendingWriteTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /**
      * Where only a backup has moved, an attempt that was stored runs again at the same owner. If that has no room for it then, "refused" would
@@ -28,14 +29,24 @@ class PendingWriteTest {
     void an_attempt_that_may_have_been_stored_by_an_earlier_run_is_not_refused() {
         PendingWrite again = new PendingWrite(
                 new RowWrite(
-                        new RowOperation(Verb.PUT, "kv", "k", 7, "shard-1"),
-                        KV,
-                        new ColumnValue("v", 1),
-                        new Attempt(1, 2)),
+                        RowAddress.of(Verb.PUT, KV, "k", 7, "shard-1"), new ColumnValue("v", 1), new Attempt(1, 2)),
                 Duration.ofSeconds(1));
         assertThat(again.neverSent()).isInstanceOf(RefusedException.class);
         again.mayBeMigrationRetry();
         assertThat(again.neverSent()).isInstanceOf(UnknownOutcomeException.class);
         assertThat(BatchFailures.notTaken(again, AttemptOutcome.AHEAD)).isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void a_put_that_is_sent_again_does_not_take_its_own_first_copy_for_an_expired_entry() {
+        PendingWrite put = new PendingWrite(
+                new RowWrite(RowAddress.of(Verb.PUT, KV, "k", 7, "shard-1"), new ColumnValue("v", 1), null),
+                Duration.ofMinutes(1));
+        put.beginSend();
+        put.maybeStored(new SQLException("the answer was lost"));
+
+        put.foundExpired("v");
+
+        assertThat(put.expired()).isNull();
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.batch;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,10 +11,12 @@ import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.statement.LoadStatement;
-import io.throughline.mapstore.statement.MapTable;
 import io.throughline.mapstore.statement.PrimaryPosition;
 import io.throughline.mapstore.statement.StandbyLoadStatement;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -44,7 +47,7 @@ class RefillsTest {
     private static final int CLIENTS = 4;
     private static final String NO_ANSWER = "no answer";
     private static final StandbyLoadStatement KV =
-            new StandbyLoadStatement(MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100)));
+            new StandbyLoadStatement(Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100)));
 
     private GridDatabase database;
     private EmbeddedGrid grid;
@@ -126,6 +129,17 @@ class RefillsTest {
                     .allSatisfy(standby -> assertThat(readers(standby, now)).isPositive());
             assertThat(readers(database.shards().shard(SHARD).primary(), now)).isZero();
         });
+    }
+
+    /** On Amazon Aurora they raise errors. */
+    @Test
+    void the_primary_reads_where_its_wal_functions_fail() {
+        database.execute(SHARD, "REVOKE EXECUTE ON FUNCTION pg_current_wal_flush_lsn FROM PUBLIC");
+        try {
+            keys.forEach(each -> assertThat(load(each)).isEqualTo("first"));
+        } finally {
+            database.execute(SHARD, "GRANT EXECUTE ON FUNCTION pg_current_wal_flush_lsn TO PUBLIC");
+        }
     }
 
     @Test
@@ -210,11 +224,13 @@ class RefillsTest {
     void a_standby_on_another_timeline_does_not_answer() throws SQLException {
         try (Connection primary = database.connect(SHARD);
                 Connection standby = database.connect(standbys().get(0))) {
-            PrimaryPosition position = PrimaryPosition.of(primary);
+            PrimaryPosition position = requireNonNull(PrimaryPosition.of(primary));
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> KV.execute(standby, position, stamp, keys, 100).fresh());
+                    .until(() ->
+                            KV.execute(standby, position, stamp, rowKeys(), 100).fresh());
             PrimaryPosition promoted = new PrimaryPosition(position.log(), position.timeline() + 1, position.oldest());
-            assertThat(KV.execute(standby, promoted, stamp, keys, 100).fresh()).isFalse();
+            assertThat(KV.execute(standby, promoted, stamp, rowKeys(), 100).fresh())
+                    .isFalse();
         }
     }
 
@@ -223,13 +239,15 @@ class RefillsTest {
         WriterStamp fenced = new WriterStamp(UUID.randomUUID(), 0);
         try (Connection primary = database.connect(SHARD);
                 Connection standby = database.connect(standbys().get(0))) {
-            PrimaryPosition before = PrimaryPosition.of(primary);
+            PrimaryPosition before = requireNonNull(PrimaryPosition.of(primary));
             database.execute(
                     SHARD, "INSERT INTO throughline.writer (member, fenced) VALUES ('" + fenced.member() + "', true)");
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> KV.execute(standby, PrimaryPosition.of(primary), stamp, keys, 100)
+                    .until(() -> KV.execute(standby, requireNonNull(PrimaryPosition.of(primary)), stamp, rowKeys(), 100)
                             .fresh());
-            assertThat(KV.execute(standby, before, fenced, keys, 100).rows().valid(fenced))
+            assertThat(KV.execute(standby, before, fenced, rowKeys(), 100)
+                            .rows()
+                            .valid(fenced))
                     .isFalse();
         }
     }
@@ -295,10 +313,16 @@ class RefillsTest {
         }
     }
 
+    private List<Key> rowKeys() {
+        return keys.stream().map(KeyType.text()::fromColumn).toList();
+    }
+
     /** Before the standby has had time to replay the write, as no load can be after an eviction. */
     private @Nullable Object readAtOnce(Connection primary, Connection standby, String written) throws SQLException {
-        LoadStatement.Reply rows = KV.execute(standby, PrimaryPosition.of(primary), stamp, List.of(written), 100)
+        Key row = KeyType.text().fromColumn(written);
+        LoadStatement.Reply rows = KV.execute(
+                        standby, requireNonNull(PrimaryPosition.of(primary)), stamp, List.of(row), 100)
                 .rows();
-        return rows.valid(stamp) ? rows.columns().getOrDefault(written, NO_ANSWER) : NO_ANSWER;
+        return rows.valid(stamp) ? rows.columns().getOrDefault(row, NO_ANSWER) : NO_ANSWER;
     }
 }

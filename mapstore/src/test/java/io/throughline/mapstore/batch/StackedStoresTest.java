@@ -8,10 +8,10 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class StackedStoresTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int BATCH_LIMIT = 100;
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -60,11 +60,11 @@ class StackedStoresTest {
 
         @Override
         public List<PendingWrite> apply(List<PendingWrite> batch) {
-            batches.add(batch.stream().map(Pending::key).toList());
+            batches.add(batch.stream().map(write -> write.key().text()).toList());
             firstBegan.countDown();
             mayEnd.acquireUninterruptibly();
             List<PendingWrite> later = batch.stream()
-                    .filter(write -> onTheirWay.contains(write.key()) && write.wanted())
+                    .filter(write -> onTheirWay.contains(write.key().text()) && write.wanted())
                     .toList();
             batch.stream().filter(write -> !later.contains(write)).forEach(Pending::succeed);
             return later;
@@ -100,8 +100,8 @@ class StackedStoresTest {
     /** As GridMapStore does it. */
     private void store(String key, Duration timeout) {
         threadsOfStores.put(key, Thread.currentThread());
-        RowOperation operation = new RowOperation(Verb.PUT, "kv", key, 7, "shard-1");
-        PendingWrite write = new PendingWrite(new RowWrite(operation, KV, new ColumnValue("v", weight), null), timeout);
+        RowAddress row = RowAddress.of(Verb.PUT, KV, key, 7, "shard-1");
+        PendingWrite write = new PendingWrite(new RowWrite(row, new ColumnValue("v", weight), null), timeout);
         assertThat(lane.offer(write)).isTrue();
         try {
             lane.await(write);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.PatchStatus.Kind;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,8 +194,16 @@ class GridConfigReaderTest {
         settings.refuses(
                 SHORTEST + "\u00A0\u00A0grid: a\n",
                 "line 9, <U+00A0><U+00A0>grid: unknown key; did you mean grid? known here: grid, partitions, members,"
-                        + " strict-lease, database, migration, shards, connections, write, read, attempts, fallback, undeclared-maps,"
-                        + " maps, console");
+                        + " strict-lease, durability, database, migration, shards, connections, write, read, attempts, fallback, undeclared-maps,"
+                        + " whole-map-calls, entry-ttl, maps, excluded-maps, console, speed-ups, allowed-packages");
+    }
+
+    @Test
+    void an_unknown_speed_up_is_refused_and_the_nearest_is_suggested() {
+        settings.refuses(
+                SHORTEST + "speed-ups: {stacked-store: false}\n",
+                "line 9, speed-ups.stacked-store: unknown key; did you mean stacked-stores? known here: "
+                        + Patch.of(Kind.SPEED_UP).stream().map(Patch::key).collect(Collectors.joining(", ")));
     }
 
     @Test
@@ -207,7 +217,7 @@ class GridConfigReaderTest {
                 database: {password: hunter2}
                 maps:
                   kv: {value-format: xml}
-                  "*": {value-format: text}
+                  "**": {value-format: text}
                   hot: {value-format: text, refresh-ahead: 80}
                 """,
                 "line 1, grid: is \"my grid\"; expected: 1 to 63 letters, digits, dots, dashes and underscores",
@@ -216,8 +226,8 @@ class GridConfigReaderTest {
                 "line 5, database.password-file: is missing; give password-file, or password-env with a variable's name",
                 "line 5, database.password: unknown key; did you mean password-env? known here: name, user,"
                         + " password-file, password-env",
-                "line 7, maps.kv.value-format: is \"xml\"; expected: text, json, binary",
-                "line 8, maps.*: this name is \"*\"; expected: one Hazelcast map's name, without wildcards; names"
+                "line 7, maps.kv.value-format: is \"xml\"; expected: text, json, binary, any",
+                "line 8, maps.**: this name is \"**\"; expected: a Hazelcast map's name, or a pattern with one * and no @; names"
                         + " starting with __ are Hazelcast's own",
                 "line 9, maps.hot.refresh-ahead: is 80 where a number from 0.5 to 0.95 is expected: the share of its time to"
                         + " live after which an entry that is read is loaded anew; leave it out to have none");
@@ -229,8 +239,8 @@ class GridConfigReaderTest {
                 SHORTEST + "connections: {poolSize: 4}\nfoo: 1\n",
                 "line 9, connections.poolSize: unknown key; did you mean pool-size? known here: tls,"
                         + " root-certificate, pool-size, connect-timeout, socket-timeout, start-timeout",
-                "line 10, foo: unknown key; known here: grid, partitions, members, strict-lease, database,"
-                        + " migration, shards, connections, write, read, attempts, fallback, undeclared-maps, maps, console");
+                "line 10, foo: unknown key; known here: grid, partitions, members, strict-lease, durability, database,"
+                        + " migration, shards, connections, write, read, attempts, fallback, undeclared-maps, whole-map-calls, entry-ttl, maps, excluded-maps, console, speed-ups, allowed-packages");
     }
 
     @Test
@@ -317,7 +327,7 @@ class GridConfigReaderTest {
                   kv:
                 """,
                 "line 4, maps.kv: holds nothing where keys are expected, indented below it",
-                "line 4, maps.kv.value-format: is missing; expected: text, json, binary");
+                "line 4, maps.kv.value-format: is missing; expected: text, json, binary, any");
     }
 
     @Test
@@ -467,6 +477,6 @@ class GridConfigReaderTest {
     void a_map_needs_a_value_format() {
         settings.refuses(
                 SHORTEST.replace("value-format: text", "schema: kv"),
-                "line 8, maps.kv.value-format: is missing; expected: text, json, binary");
+                "line 8, maps.kv.value-format: is missing; expected: text, json, binary, any");
     }
 }

@@ -4,8 +4,12 @@ import static io.throughline.mapstore.config.SettingsFolder.SHORTEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +38,64 @@ class PasswordTest {
         settings.passwordFile(content, "rw-------");
 
         assertThat(settings.read(SHORTEST).database().credentials().password()).isEqualTo(new Secret("pass word"));
+    }
+
+    @Test
+    void the_current_password_follows_the_file_and_equality_does_not() {
+        settings.passwordFile("first", "rw-------");
+        Secret secret = settings.read(SHORTEST).database().credentials().password();
+
+        settings.passwordFile("second\n", "rw-------");
+
+        assertThat(secret.current()).isEqualTo("second");
+        assertThat(secret).isEqualTo(new Secret("first")).hasSameHashCodeAs(new Secret("first"));
+    }
+
+    @Test
+    void the_last_usable_password_stands_in_while_the_file_is_being_replaced() throws IOException {
+        Path file = settings.passwordFile("first", "rw-------");
+        Secret secret = PasswordFile.read(file);
+        settings.passwordFile("second", "rw-------");
+        assertThat(secret.current()).isEqualTo("second");
+
+        settings.passwordFile("", "rw-------");
+        assertThat(secret.current()).isEqualTo("second");
+        Files.delete(file);
+        assertThat(secret.current()).isEqualTo("second");
+        settings.passwordFile("open to all", "rw-r--r--");
+        assertThat(secret.current()).isEqualTo("second");
+
+        settings.passwordFile("third", "rw-------");
+        assertThat(secret.current()).isEqualTo("third");
+    }
+
+    /** The file is a link into {@code ..data}, which is a link to a folder that each update replaces. */
+    @Test
+    void a_secret_that_kubernetes_replaces_is_followed() throws IOException {
+        for (String version : List.of("first", "second")) {
+            Files.move(
+                    settings.passwordFile(version, "rw-------"),
+                    Files.createDirectory(temp.resolve(version)).resolve("password"));
+        }
+        Path current = Files.createSymbolicLink(temp.resolve("..data"), Path.of("first"));
+        Files.createSymbolicLink(temp.resolve("secrets/throughline.password"), current.resolve("password"));
+        Secret secret = settings.read(SHORTEST).database().credentials().password();
+
+        Path next = Files.createSymbolicLink(temp.resolve("..data_tmp"), Path.of("second"));
+        Files.move(next, current, StandardCopyOption.ATOMIC_MOVE);
+
+        assertThat(secret.current()).isEqualTo("second");
+    }
+
+    @Test
+    void an_access_token_may_be_as_long_as_postgresql_allows() {
+        String token = "t".repeat(65_535);
+
+        assertThat(PasswordFile.read(settings.passwordFile(token, "rw-------")).value())
+                .isEqualTo(token);
+        Path file = settings.passwordFile(token + "t", "rw-------");
+        settings.refuses(
+                SHORTEST, "line 2, database.password-file: " + file + " has 65536 bytes; a password has 65535 at most");
     }
 
     @Test

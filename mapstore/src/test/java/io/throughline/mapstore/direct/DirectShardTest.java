@@ -10,20 +10,19 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.FaultProxy;
 import io.throughline.mapstore.fixture.FaultProxy.Held;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.schema.SchemaMigration;
-import io.throughline.mapstore.statement.DirectWrite;
-import io.throughline.mapstore.statement.DirectWrite.Kind;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -74,8 +73,7 @@ class DirectShardTest {
     private DirectWrite write(Kind kind, String map, String key, @Nullable Object value, @Nullable Object expected) {
         return new DirectWrite(
                 kind,
-                new RowOperation(kind == Kind.REMOVE ? Verb.REMOVE : Verb.PUT, map, key, 2, SHARD),
-                MapTable.of(config.map(map).orElseThrow()),
+                RowAddress.of(kind.verb(), Table.of(config.map(map).orElseThrow()), key, 2, SHARD),
                 column(value),
                 column(expected),
                 ids.addAndGet(2) + (kind.conditional() ? 1 : 0));
@@ -90,11 +88,10 @@ class DirectShardTest {
     }
 
     private @Nullable Object read(DirectShard from, String map, String key) {
-        RowOperation operation = new RowOperation(Verb.LOAD, map, key, 2, SHARD);
-        ValueCodec columns = ValueCodec.of(new GridMapConfig(map, ValueFormat.TEXT, map, 100));
-        TableReads reads = from.reads(MapTable.of(config.map(map).orElseThrow()));
+        Table table = Table.of(config.map(map).orElseThrow());
         QueuedTurns turns = new QueuedTurns();
-        var found = new DirectRead(operation, columns, SHARD, reads).start(sending(), turns);
+        var found = new DirectRead(RowAddress.of(Verb.LOAD, table, key, 2, SHARD), from.reads(table))
+                .start(sending(), turns);
         turns.run();
         return Objects.requireNonNull(found).join().value();
     }
@@ -122,9 +119,10 @@ class DirectShardTest {
             assertThat(shard.write(write(Kind.REPLACE, map, "k", two.get(1), two.get(0)), null, sending())
                             .applied())
                     .isTrue();
-            assertThat(read(shard, map, "k")).isEqualTo(two.get(1));
+            ValueType type = ValueType.of(config.map(map).orElseThrow().valueFormat());
+            assertThat(read(shard, map, "k")).isEqualTo(type.fromColumn(two.get(1)));
             shard.write(write(Kind.PUT, map, "k", two.get(0), null), null, sending());
-            assertThat(read(shard, map, "k")).isEqualTo(two.get(0));
+            assertThat(read(shard, map, "k")).isEqualTo(type.fromColumn(two.get(0)));
             shard.write(write(Kind.REMOVE, map, "k", null, null), null, sending());
             assertThat(read(shard, map, "k")).isNull();
             assertThat(shard.write(write(Kind.REPLACE, map, "k", two.get(1), two.get(0)), null, sending())
@@ -146,8 +144,7 @@ class DirectShardTest {
         database.execute(SHARD, "UPDATE kv.entries SET value = 'built upon it' WHERE key = 'landed'");
         DirectWrite fallback = new DirectWrite(
                 Kind.PUT,
-                new RowOperation(Verb.PUT, "kv", "landed", 2, SHARD),
-                MapTable.of(config.map("kv").orElseThrow()),
+                RowAddress.of(Verb.PUT, Table.of(config.map("kv").orElseThrow()), "landed", 2, SHARD),
                 new ColumnValue("mine", 4),
                 null,
                 77);
@@ -223,6 +220,18 @@ class DirectShardTest {
         assertThat(row("value", "refused")).isEqualTo("after");
     }
 
+    @Test
+    void a_row_that_breaks_a_deferred_constraint_is_refused() {
+        database.execute(SHARD, """
+                CREATE FUNCTION kv.too_late() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''too late''; END';
+                CREATE CONSTRAINT TRIGGER too_late AFTER INSERT ON kv.entries INITIALLY DEFERRED
+                FOR EACH ROW WHEN (new.key = 'deferred') EXECUTE FUNCTION kv.too_late()""");
+
+        assertThatThrownBy(() -> put("deferred", "v"))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("too late");
+    }
+
     private Sending sending() {
         return new Sending(config.fallback().directTimeout());
     }
@@ -234,8 +243,7 @@ class DirectShardTest {
         Attempt attempt = new Attempt(shard.now() + off, off > 0 ? 80 : 78);
         DirectWrite fallback = new DirectWrite(
                 Kind.PUT,
-                new RowOperation(Verb.PUT, "kv", "a-minute-off", 2, SHARD),
-                MapTable.of(config.map("kv").orElseThrow()),
+                RowAddress.of(Verb.PUT, Table.of(config.map("kv").orElseThrow()), "a-minute-off", 2, SHARD),
                 new ColumnValue("mine", 4),
                 null,
                 off > 0 ? 80 : 78);

@@ -11,11 +11,10 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.row.ValueCodec;
 import io.throughline.mapstore.schema.SchemaMigration;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -105,9 +104,9 @@ class TableReadsTest {
     }
 
     private CompletableFuture<DirectRead.Found> start(String key, Duration timeout, Turns turns) {
-        RowOperation operation = new RowOperation(Verb.LOAD, "kv", key, 2, SHARD);
-        return Objects.requireNonNull(new DirectRead(operation, ValueCodec.of(kv), SHARD, shard.reads(MapTable.of(kv)))
-                .start(new Sending(timeout), turns));
+        RowAddress row = RowAddress.of(Verb.LOAD, Table.of(kv), key, 2, SHARD);
+        return Objects.requireNonNull(
+                new DirectRead(row, shard.reads(Table.of(kv))).start(new Sending(timeout), turns));
     }
 
     private List<@Nullable Object> values(String... keys) {
@@ -151,10 +150,13 @@ class TableReadsTest {
 
     @Test
     void a_row_that_cannot_be_read_fails_its_own_read_only() {
-        database.execute(SHARD, "ALTER TABLE kv.entries ENABLE ROW LEVEL SECURITY");
-        database.execute(SHARD, "CREATE POLICY fault ON kv.entries USING (1 / (length(key) - 8) IS NOT NULL)");
+        put("at-fault", "1");
+        database.execute(SHARD, """
+                ALTER TABLE kv.entries RENAME TO stored;
+                CREATE VIEW kv.entries AS
+                SELECT key, CASE WHEN 1 / (length(key) - 8) IS NOT NULL THEN value END AS value, xmin AS xmin FROM kv.stored;
+                GRANT SELECT ON kv.entries TO throughline""");
         try {
-            put("at-fault", "1");
             List<CompletableFuture<DirectRead.Found>> found = read("a", "at-fault", "b");
             assertThat(found.get(0).join().value()).isEqualTo("1");
             assertThat(found.get(2).join().value()).isEqualTo("1");
@@ -162,7 +164,7 @@ class TableReadsTest {
                     .hasCauseInstanceOf(RefusedException.class)
                     .hasMessageContaining("[REFUSED DATABASE_REFUSED] load of key 'at-fault'");
         } finally {
-            database.execute(SHARD, "ALTER TABLE kv.entries DISABLE ROW LEVEL SECURITY");
+            database.execute(SHARD, "DROP VIEW kv.entries; ALTER TABLE kv.stored RENAME TO entries");
         }
     }
 

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.statement.DirectReply;
-import io.throughline.mapstore.statement.DirectWrite;
-import io.throughline.mapstore.statement.DirectWrite.Kind;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.statement.Obstacle;
+import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     private static final long NOW = 1_000_000;
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100));
 
     private static Verdict verdict(Kind kind, DirectReply reply, long deadline) {
         return verdict(kind, reply, deadline, Long.MAX_VALUE);
@@ -28,8 +29,7 @@ class VerdictTest {
     private static Verdict verdict(Kind kind, DirectReply reply, long deadline, long firstSent) {
         DirectWrite write = new DirectWrite(
                 kind,
-                new RowOperation(Verb.PUT, "kv", "k", 0, "shard-1"),
-                KV,
+                RowAddress.of(Verb.PUT, KV, "k", 0, "shard-1"),
                 new ColumnValue("new", 3),
                 kind == Kind.REPLACE ? new ColumnValue("old", 3) : null,
                 7);
@@ -37,7 +37,7 @@ class VerdictTest {
     }
 
     private static DirectReply reply(boolean taken, long notBefore, @Nullable String value) {
-        return new DirectReply(taken, notBefore, value, List.of(), NOW, true, true, false);
+        return new DirectReply(taken, notBefore, value, List.of(), NOW, Obstacle.NONE, false, true);
     }
 
     @Test
@@ -75,12 +75,12 @@ class VerdictTest {
 
     @Test
     void without_replication_nothing_was_written() {
-        DirectReply off = new DirectReply(false, 0, null, List.of(), NOW, false, false, false);
+        DirectReply off = new DirectReply(false, 0, null, List.of(), NOW, Obstacle.NO_REPLICATION, false, false);
         assertThat(verdict(Kind.PUT, off, NOW)).isEqualTo(Verdict.NOT_REPLICATED);
     }
 
     private static DirectReply remembering(Long... attempts) {
-        return new DirectReply(false, 0, "other", List.of(attempts), NOW, true, true, false);
+        return new DirectReply(false, 0, "other", List.of(attempts), NOW, Obstacle.NONE, false, true);
     }
 
     /** Of an operation whose first copy was sent at 500,000. */

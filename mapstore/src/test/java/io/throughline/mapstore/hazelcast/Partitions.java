@@ -9,6 +9,7 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationparker.impl.OperationParkerImpl;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -20,22 +21,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds keys by their partition, and looks into what a member keeps of the map kv there. */
-final class Partitions {
+public final class Partitions {
 
     /** The shard of the keys that {@link #newKey} returns. */
-    static final String SHARD = "shard-1";
+    public static final String SHARD = "shard-1";
 
     private Partitions() {}
 
-    static int of(HazelcastInstance hazelcast, String key) {
+    public static int of(HazelcastInstance hazelcast, String key) {
         return hazelcast.getPartitionService().getPartition(key).getPartitionId();
     }
 
-    static String newKey(HazelcastInstance hazelcast) {
+    public static String newKey(HazelcastInstance hazelcast) {
         return newKeys().filter(key -> of(hazelcast, key) % 2 == 0).findFirst().orElseThrow();
     }
 
-    static String neighbourOf(HazelcastInstance hazelcast, String key) {
+    public static String neighbourOf(HazelcastInstance hazelcast, String key) {
         return newKeys()
                 .filter(other -> of(hazelcast, other) == of(hazelcast, key))
                 .findFirst()
@@ -47,19 +48,19 @@ final class Partitions {
     }
 
     /** Returns the value in a member's memory, as owner or as backup, whether or not it has expired. */
-    static @Nullable String inMemory(HazelcastInstance member, String key) {
+    public static @Nullable String inMemory(HazelcastInstance member, String key) {
         NodeEngineImpl engine = engine(member);
         Record<?> record = onPartitionThread(member, key, store -> store.getRecord(engine.toData(key)));
         return record == null ? null : engine.toObject(record.getValue());
     }
 
     /** Drops an entry on one member alone, past the queue, as its expiry does. */
-    static void expire(HazelcastInstance member, String key) {
+    public static void expire(HazelcastInstance member, String key) {
         onPartitionThread(member, key, store -> store.evict(engine(member).toData(key), true));
     }
 
     /** Waits until so many operations have arrived for a key's partition, and are in its queue or wait for a lock. */
-    static void awaitOperations(HazelcastInstance owner, String key, int count) {
+    public static void awaitOperations(HazelcastInstance owner, String key, int count) {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> count
                         == onPartitionThread(
@@ -72,7 +73,7 @@ final class Partitions {
         return ((OperationParkerImpl) engine(member).getOperationParker()).getTotalValidWaitingOperationCount();
     }
 
-    static <T> T onPartitionThread(HazelcastInstance member, String key, Function<RecordStore<?>, T> look) {
+    public static <T> T onPartitionThread(HazelcastInstance member, String key, Function<RecordStore<?>, T> look) {
         int partition = of(member, key);
         MapService maps = engine(member).getService(MapService.SERVICE_NAME);
         CompletableFuture<T> seen = new CompletableFuture<>();
@@ -85,12 +86,12 @@ final class Partitions {
         return seen.orTimeout(30, TimeUnit.SECONDS).join();
     }
 
-    static NodeEngineImpl engine(HazelcastInstance member) {
+    public static NodeEngineImpl engine(HazelcastInstance member) {
         return ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine();
     }
 
     /** Locks and transactions belong to a thread, so each caller gets a new one. */
-    static <T> FutureTask<T> inBackground(Callable<T> call) {
+    public static <T> FutureTask<T> inBackground(Callable<T> call) {
         FutureTask<T> task = new FutureTask<>(call);
         Thread thread = new Thread(task, "caller");
         thread.setDaemon(true);

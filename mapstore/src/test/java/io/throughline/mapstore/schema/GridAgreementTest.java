@@ -18,6 +18,7 @@ import io.throughline.mapstore.config.Tls;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.config.WriteConfig;
 import io.throughline.mapstore.routing.ShardMap;
+import io.throughline.mapstore.routing.ShardMapRow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

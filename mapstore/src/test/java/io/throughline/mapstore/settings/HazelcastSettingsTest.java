@@ -245,7 +245,9 @@ class HazelcastSettingsTest {
         Config config = completed();
         kv(config).setBackupCount(1).setReadBackupData(true);
         assertThatCode(() -> HazelcastSettings.check(config, GRID)).doesNotThrowAnyException();
-        assertThat(MapSettings.judge(kv(config), GRID.fallback().overlay()).questionable())
+        assertThat(MapSettings.judge(
+                                kv(config), GRID.maps().get(0), GRID.fallback().overlay())
+                        .questionable())
                 .hasSize(2);
     }
 }

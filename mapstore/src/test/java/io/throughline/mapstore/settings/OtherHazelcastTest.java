@@ -33,7 +33,10 @@ class OtherHazelcastTest {
 
     @Test
     void hazelcast_5_6_serves_with_all_corrections(GridDatabase database, @TempDir Path folder) throws Exception {
-        Run run = run("5.6.0", database.settings("members: 1\n" + database.yaml()), folder);
+        Run run = run(
+                "5.6.0",
+                database.settings("members: 1\nallowed-packages: [com.example.orders]\n" + database.yaml()),
+                folder);
 
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(run.output())

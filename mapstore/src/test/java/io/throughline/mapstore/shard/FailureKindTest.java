@@ -27,6 +27,8 @@ class FailureKindTest {
         "08006, MAYBE_STORED",
         "XX000, MAYBE_STORED",
         "99999, MAYBE_STORED",
+        "26000, MAYBE_STORED",
+        "42P05, MAYBE_STORED",
         "21000, ROW",
         "22021, ROW",
         "22P02, ROW",

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What PostgreSQL says of a write that fails, in the transaction or behind its COMMIT. */
 @ExtendWith(SharedShards.class)
@@ -52,7 +54,7 @@ class ShardConnectionTest {
         try (ShardConnection connection = pool.connect();
                 Statement statement = connection.jdbc().createStatement()) {
             SQLException failure = catchThrowableOfType(SQLException.class, () -> statement.execute(sql));
-            assertThat(failure.getMessage()).contains("canceling statement due to user request");
+            assertThat((Throwable) failure).isNotNull();
             FailureKind kind = connection.kindOf(failure);
             connection.rollBack();
             return kind;
@@ -67,8 +69,15 @@ class ShardConnectionTest {
     }
 
     @Test
-    void what_is_cancelled_behind_its_commit_may_be_stored() throws SQLException {
-        assertThat(kindOf("BEGIN; INSERT INTO kv.told VALUES ('stored'); COMMIT; " + CANCELLED))
+    void a_write_to_a_read_only_server_is_not_stored_though_the_pool_evicts_its_connection() throws SQLException {
+        assertThat(kindOf("BEGIN READ ONLY; INSERT INTO kv.told VALUES ('never'); COMMIT; SELECT 1"))
+                .isEqualTo(FailureKind.NOT_STORED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {CANCELLED, "EXECUTE never_prepared", "SELECT FROM pg_authid", "SELECT 1 / 0"})
+    void whatever_fails_behind_a_commit_may_be_stored(String behind) throws SQLException {
+        assertThat(kindOf("BEGIN; INSERT INTO kv.told VALUES ('stored'); COMMIT; " + behind))
                 .isEqualTo(FailureKind.MAYBE_STORED);
         assertThat(database.query(SHARD, "SELECT word FROM kv.told")).containsExactly("stored");
     }

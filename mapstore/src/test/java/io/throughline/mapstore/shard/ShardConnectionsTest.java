@@ -2,12 +2,12 @@ package io.throughline.mapstore.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
@@ -16,6 +16,9 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -28,6 +31,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(SharedShards.class)
 class ShardConnectionsTest {
@@ -129,7 +133,7 @@ class ShardConnectionsTest {
     }
 
     @Test
-    void a_refused_login_keeps_nobody_else_out_for_longer_than_the_drivers_memory(GridDatabase database) {
+    void a_refused_login_keeps_nobody_else_out(GridDatabase database) throws SQLException {
         GridConfig config = database.config();
         DataSource stranger = new ShardConnections(
                         database.name(), new Credentials("throughline", new Secret("wrong")), SHORT, "a test")
@@ -138,10 +142,26 @@ class ShardConnectionsTest {
         assertThatThrownBy(stranger::getConnection)
                 .isInstanceOfSatisfying(
                         SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("28P01"));
-        await().atMost(Duration.ofSeconds(5))
-                .ignoreExceptions()
-                .until(() -> answer(connections(database).primaryOf(shard(database)), "SELECT 1")
-                        .equals("1"));
+        assertThat(answer(connections(database).primaryOf(shard(database)), "SELECT 1"))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void each_connection_logs_in_with_the_password_that_the_file_has_then(GridDatabase database, @TempDir Path folder)
+            throws IOException, SQLException {
+        Path file = Files.createFile(
+                folder.resolve("password"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(file, "expired");
+        DataSource primary = new ShardConnections(
+                        database.name(), new Credentials("throughline", PasswordFile.read(file)), SHORT, "a test")
+                .primaryOf(shard(database));
+        assertThatThrownBy(primary::getConnection).hasMessageContaining("password authentication failed");
+
+        Files.writeString(
+                file, database.config().database().credentials().password().value());
+
+        assertThat(answer(primary, "SELECT 1")).isEqualTo("1");
     }
 
     private static ShardConfig shard(GridDatabase database) {

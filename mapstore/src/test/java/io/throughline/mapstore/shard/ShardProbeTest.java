@@ -58,7 +58,7 @@ class ShardProbeTest {
     @Test
     void both_standbys_count() {
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
-            ShardHealth health = ShardProbe.of(pool);
+            ShardHealth health = ShardProbe.of(pool, database.config());
             assertThat(health.writable()).as(health.reason()).isTrue();
             assertThat(health.synchronousStandbys()).isEqualTo(2);
             assertThat(health.streamingStandbys()).isEqualTo(2);
@@ -94,9 +94,9 @@ class ShardProbeTest {
                                         + " WHERE application_name = 'a_clone' AND state = 'streaming'"))
                         .containsExactly("quorum");
             });
-            ShardHealth health = ShardProbe.of(pool);
+            ShardHealth health = ShardProbe.of(pool, database.config());
             assertThat(health.writable()).isFalse();
-            assertThat(health.reason()).contains("a commit needs 1 synchronous standby(s), and 0 are connected");
+            assertThat(health.reason()).contains("a_clone (a base backup)", "none in that list is connected");
             assertThat(health.streamingStandbys()).isEqualTo(2);
         }
     }

@@ -3,7 +3,11 @@ package io.throughline.mapstore.statement;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.table.SqlTerms;
+import io.throughline.mapstore.table.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,7 +31,8 @@ final class CheckCost {
     private static final long NANOS_EACH = 1_000_000_000L;
     private static final int KEYS = 20_000;
     private static final String VALUE = "v".repeat(200);
-    private static final UUID MEMBER = new UUID(1, 2);
+    static final UUID MEMBER = new UUID(1, 2);
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /** The statements, each with one thing more than the one before it. */
     private enum Variant {
@@ -52,8 +57,8 @@ final class CheckCost {
                                     + " WHERE member = ? AND epoch = ? AND NOT fenced)")
                             + ";\nCOMMIT";
                 case AND_REPLICATION_GUARDED ->
-                    "BEGIN;\n" + WriterGuard.LOCK + ";\n" + UPSERT.formatted(WriterGuard.MAY_WRITE) + ";\nCOMMIT;\n"
-                            + WriterGuard.AFTER;
+                    "BEGIN;\n" + WriterGuard.lock(CommitGuard.STANDBYS, List.of(KV)) + ";\n"
+                            + UPSERT.formatted(SqlTerms.MAY_WRITE) + ";\nCOMMIT;\n" + CommitGuard.STANDBYS.after();
             };
         }
     }
@@ -73,7 +78,7 @@ final class CheckCost {
         System.out.println("The data of this run is in " + folder + "; remove it.");
     }
 
-    private static void prepare(LocalShards shards, Path folder) throws Exception {
+    static void prepare(LocalShards shards, Path folder) throws Exception {
         List<String> hosts = shards.shard("shard-1").hosts().stream()
                 .map(host -> '"' + host + '"')
                 .toList();
@@ -139,7 +144,6 @@ final class CheckCost {
         boolean guarded = variant == Variant.AND_REPLICATION_GUARDED;
         if (guarded) {
             statement.setLong(parameter++, 0);
-            statement.setBoolean(parameter++, true);
         }
         if (checked) {
             statement.setObject(parameter++, MEMBER);

@@ -298,7 +298,8 @@ class AttemptsTest {
     void what_is_no_envelope_of_ours_is_refused_and_nothing_is_stored() {
         assertThatThrownBy(() -> kv.set("forged", forged((byte) 2, 1, "v")))
                 .hasMessageContaining("[REFUSED ENVELOPE_INVALID]")
-                .hasMessageContaining("version is 2");
+                .hasMessageContaining("only a map with value-format any");
+        assertThatThrownBy(() -> kv.set("forged", forged((byte) 3, 1, "v"))).hasMessageContaining("version is 3");
         assertThatThrownBy(() -> kv.set("forged", forged((byte) 1, 0, "v"))).hasMessageContaining("deadline is 0");
         assertThatThrownBy(() -> kv.set("forged", forgedWithoutValue())).hasMessageContaining("no value in it");
         assertThatThrownBy(() -> kv.set("forged", envelope(envelope("v"))))

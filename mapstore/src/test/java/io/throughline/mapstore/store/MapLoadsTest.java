@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.LoadProgress;
@@ -18,9 +17,10 @@ import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -190,11 +191,10 @@ class MapLoadsTest {
                         Duration.ofSeconds(2),
                         new SimpleMeterRegistry()))
                 .toList();
-        var engine =
-                ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node.getNodeEngine();
-        List<MapTable> tables = config.maps().stream().map(MapTable::of).toList();
+        var member = MemberInternals.of(grid.member(0));
+        Function<String, Table> tables = map -> Table.of(config.map(map).orElseThrow());
         try (MapLoads loads =
-                new MapLoads(engine, tables, pools, patience, new SpareMemory(engine, () -> false, 100_000))) {
+                new MapLoads(member, tables, pools, patience, new SpareMemory(member, () -> false, 100_000))) {
             test.accept(loads);
         } finally {
             pools.forEach(ShardPool::close);

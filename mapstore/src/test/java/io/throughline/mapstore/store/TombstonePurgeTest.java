@@ -9,7 +9,7 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -39,7 +39,7 @@ class TombstonePurgeTest {
         try (ShardPool pool = pool(config);
                 TombstonePurge purge = new TombstonePurge(
                         List.of(pool),
-                        config.maps().stream().map(MapTable::of).toList(),
+                        config.maps().stream().map(Table::of).toList(),
                         Duration.ofHours(1),
                         () -> true)) {
             try (Connection other = database.connect("shard-1");

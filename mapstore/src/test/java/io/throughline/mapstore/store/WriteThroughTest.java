@@ -208,6 +208,19 @@ class WriteThroughTest {
         assertThat(grid.kv().get(removed)).isEqualTo("old");
     }
 
+    @Test
+    void a_row_that_breaks_a_deferred_constraint_is_refused() {
+        database.hosts().keySet().forEach(shard -> database.execute(shard, """
+                CREATE FUNCTION kv.too_late() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''too late''; END';
+                CREATE CONSTRAINT TRIGGER too_late AFTER INSERT ON kv.entries INITIALLY DEFERRED
+                FOR EACH ROW WHEN (new.key = 'deferred') EXECUTE FUNCTION kv.too_late()"""));
+
+        assertThatThrownBy(() -> grid.kv().set("deferred", "v"))
+                .hasMessageContaining("[REFUSED DATABASE_REFUSED]")
+                .hasMessageContaining("too late");
+        assertThat(rows("kv.entries", "deferred")).isEmpty();
+    }
+
     private List<String> keysOfOnePartition(String prefix, int count) {
         PartitionService partitions = grid.member(0).getPartitionService();
         int partition = partitions.getPartition(prefix).getPartitionId();

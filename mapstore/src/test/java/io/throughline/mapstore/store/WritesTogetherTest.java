@@ -71,7 +71,7 @@ class WritesTogetherTest {
 
     private void store(int entries) {
         WritesTogether<Object> writes =
-                new WritesTogether<>(this::send, this::await, evicted::add, write -> bytesOfEach);
+                new WritesTogether<>(this::send, this::await, evicted::add, write -> bytesOfEach, true);
         IntStream.range(0, entries).forEach(key -> writes.add(key, () -> make(key)));
         writes.end();
     }

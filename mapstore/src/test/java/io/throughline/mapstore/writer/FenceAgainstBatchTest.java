@@ -9,14 +9,15 @@ import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.statement.BatchReply;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.WriteStatement;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,12 +33,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A fence against batches in flight, on a real shard. With {@code FOR SHARE} taken out of the batch, or the fence not
@@ -47,11 +48,11 @@ import org.postgresql.ds.PGSimpleDataSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FenceAgainstBatchTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int ROWS = 16;
 
     private GridDatabase database;
-    private PGSimpleDataSource primary;
+    private DataSource primary;
 
     @BeforeAll
     void migrate(GridDatabase gridDatabase) {
@@ -72,9 +73,9 @@ class FenceAgainstBatchTest {
         List<RowWrite> rows = new ArrayList<>();
         for (int row = 0; row < ROWS; row++) {
             rows.add(new RowWrite(
-                    new RowOperation(Verb.PUT, "kv", "key-" + row, 0, "shard-1"), KV, new ColumnValue(value, 8), null));
+                    RowAddress.of(Verb.PUT, KV, "key-" + row, 0, "shard-1"), new ColumnValue(value, 8), null));
         }
-        return WriteStatement.of(rows, true, Duration.ofMinutes(1));
+        return WriteStatement.of(rows, CommitGuard.STANDBYS, Duration.ofMinutes(1));
     }
 
     @Test

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.impl.MemberImpl;
-import com.hazelcast.internal.cluster.impl.JoinRequest;
 import com.hazelcast.version.MemberVersion;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +39,9 @@ class GridMembersTest {
     }
 
     private boolean mayJoin(Member member, Member... present) {
-        return members.refusal(new JoinRequest(0, VERSION, member.getAddress(), member, Set.of()), List.of(present))
+        return members.refusal(
+                        new GridMembers.Applicant(member.getAddress(), member.getAttributes(), member.isLiteMember()),
+                        List.of(present))
                 == null;
     }
 

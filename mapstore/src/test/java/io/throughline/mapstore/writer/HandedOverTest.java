@@ -11,11 +11,14 @@ import com.hazelcast.internal.partition.MigrationEndpoint;
 import com.hazelcast.internal.partition.PartitionMigrationEvent;
 import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
 import com.hazelcast.internal.partition.impl.PartitionStateManager;
+import io.micrometer.core.instrument.Gauge;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.RowHistory;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.fixture.Shop;
+import io.throughline.mapstore.hazelcast.access.PartitionGains;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +68,35 @@ class HandedOverTest {
     void by_a_member_that_leaves(GridDatabase database) throws Exception {
         theOldOwnersBatchDoesNotLandAfterTheNewOwners(
                 database, 2, grid -> grid.member(0).shutdown());
+    }
+
+    /**
+     * A user's table is on one shard, which therefore takes the writes of the other shards' partitions too. The grid has one partition
+     * for each shard, and the member that joins gets one of them at random. Both shards have a user's table, so both owe the raise.
+     */
+    @Test
+    void the_shard_of_a_users_table_raises_the_old_owners_epoch_for_any_partition(GridDatabase database) {
+        Shop.create(database, "CREATE TABLE users (id text PRIMARY KEY)");
+        database.execute(
+                SHARD,
+                "CREATE SCHEMA shop CREATE TABLE carts (id text PRIMARY KEY) GRANT ALL ON carts TO throughline; GRANT USAGE ON SCHEMA shop TO throughline");
+        String maps = Shop.map("users") + Shop.map("carts").replace(Shop.SHARD, SHARD);
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> patient(yaml + maps) + "partitions: 2\n")) {
+            HazelcastInstance oldOwner = grid.member(0);
+            List.of("users", "carts").forEach(map -> oldOwner.getMap(map).set("a", Shop.json("{}")));
+            String epoch = "SELECT epoch FROM throughline.writer WHERE member = '"
+                    + oldOwner.getCluster().getLocalMember().getUuid() + "'";
+            List<String> first = database.query(SHARD, epoch);
+            List<String> second = database.query(Shop.SHARD, epoch);
+
+            HazelcastInstance joined = grid.join();
+            grid.awaitSafe();
+            String moved = grid.keysOf(joined, "key-").get(0);
+            List.of("users", "carts").forEach(map -> joined.getMap(map).set(moved, Shop.json("{}")));
+
+            assertThat(database.query(SHARD, epoch)).isNotEqualTo(first);
+            assertThat(database.query(Shop.SHARD, epoch)).isNotEqualTo(second);
+        }
     }
 
     /** Its old owner may have stored it, and Hazelcast runs again what was under way when a partition moved. */
@@ -198,18 +230,14 @@ class HandedOverTest {
             try (HeldRow gathering = HeldRow.of(database, SHARD, gates.get(0));
                     HeldRow held = HeldRow.of(database, SHARD, gates.get(1))) {
                 old.add(put(oldOwner, gates.get(0), "old"));
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> waitingBackends(database).size() == 1);
+                awaitHangingBatch(database);
                 old.add(put(oldOwner, gates.get(1), "old"));
                 keys.forEach(key -> old.add(put(oldOwner, key, "old")));
-                await().atMost(Duration.ofMinutes(1)).until(() -> waitingStores(grid) == KEYS + 1);
+                awaitQueued(grid, KEYS + 1);
                 gathering.letGo();
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> rows(database, "old").contains(gates.get(0)));
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> waitingStores(grid) == 0
-                                && waitingBackends(database).size() == 1);
-                String hanging = waitingBackends(database).get(0);
+                String hanging = awaitHangingBatch(database);
 
                 before.accept(grid);
                 Set<HazelcastInstance> earlier = owners(grid, keys);
@@ -263,13 +291,29 @@ class HandedOverTest {
         return moved;
     }
 
-    private static double waitingStores(EmbeddedGrid grid) {
-        return grid.meters()
+    /**
+     * A lane that hangs for 100 ms passes its waiting stores to threads of their own, and a store that is on its way there misses the
+     * next batch. The gauge leaves such a store out. So the stores are sure to share a batch only when it has stayed full for longer.
+     */
+    private static void awaitQueued(EmbeddedGrid grid, int stores) {
+        Gauge waiting = grid.meters()
                 .get("throughline.queue.waiting")
                 .tag("shard", SHARD)
                 .tag("lane", "write")
-                .gauge()
-                .value();
+                .gauge();
+        await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(1)).until(() -> waiting.value() == stores);
+    }
+
+    /**
+     * Returns the backend that waits for a held row. A member that has joined may wait for a lock too: it raises the others' epochs at a
+     * time of its own, and so waits for their batches.
+     */
+    private static String awaitHangingBatch(GridDatabase database) {
+        String waiting =
+                "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'";
+        return await().atMost(Duration.ofMinutes(1))
+                .until(() -> database.query(SHARD, waiting), pids -> pids.size() == 1)
+                .get(0);
     }
 
     private static List<String> waitingBackends(GridDatabase database) {

@@ -22,18 +22,20 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.MemberPartitions;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.Standbys;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.Duties.Gain;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -43,11 +45,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * A partition has come, and one of its backups is moved at the moment at which it is looked up what is owed: the partition is on its
@@ -56,7 +58,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @ExtendWith(SharedShards.class)
 class OnItsWayAgainTest {
 
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final int PARTITION = 2;
 
@@ -64,13 +66,13 @@ class OnItsWayAgainTest {
     private final UUID earlierOwner = UUID.randomUUID();
     private final AtomicBoolean movesABackup = new AtomicBoolean();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final Ownership ownership = new Ownership(answering(
+    private final Ownership ownership = new Ownership(new MemberPartitions(answering(
             InternalPartitionService.class,
             (of, method, arguments) ->
-                    method.getName().equals("getInternalPartitions") ? new InternalPartition[0] : partition()));
+                    method.getName().equals("getInternalPartitions") ? new InternalPartition[0] : partition())));
     private final ShardWriter writer =
             new ShardWriter("shard-1", new Membership(hazelcast(), 1), ownership, Duration.ZERO, shard -> {});
-    private PGSimpleDataSource primary;
+    private DataSource primary;
     private ShardPool pool;
     private ShardLanes lanes;
 
@@ -89,6 +91,7 @@ class OnItsWayAgainTest {
                 new MigrationRetries(ownership, LONG),
                 new ShardMetrics(meters, "shard-1"),
                 config.write(),
+                CommitGuard.of(config),
                 config.read(),
                 LONG,
                 task -> {},
@@ -119,7 +122,7 @@ class OnItsWayAgainTest {
     @Test
     void what_the_earlier_owner_has_sent_is_refused_before_the_first_load() throws Exception {
         writer.gained(PARTITION, earlierOwner, Gain.HANDED_OVER);
-        PendingLoad load = new PendingLoad(operation(Verb.LOAD), KV, LONG);
+        PendingLoad load = new PendingLoad(row(Verb.LOAD), LONG);
         lanes.submit(load);
         load.await();
         assertThatItsEpochWasRaised();
@@ -138,7 +141,7 @@ class OnItsWayAgainTest {
     }
 
     private static PendingWrite write(Duration timeout) {
-        return new PendingWrite(new RowWrite(operation(Verb.PUT), KV, new ColumnValue("v", 1), null), timeout);
+        return new PendingWrite(new RowWrite(row(Verb.PUT), new ColumnValue("v", 1), null), timeout);
     }
 
     private void assertThatItsEpochWasRaised() throws Exception {
@@ -148,8 +151,8 @@ class OnItsWayAgainTest {
         }
     }
 
-    private static RowOperation operation(Verb verb) {
-        return new RowOperation(verb, "kv", "key", PARTITION, "shard-1");
+    private static RowAddress row(Verb verb) {
+        return RowAddress.of(verb, KV, "key", PARTITION, "shard-1");
     }
 
     private InternalPartition partition() {

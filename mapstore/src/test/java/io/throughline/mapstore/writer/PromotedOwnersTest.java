@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A member is promoted in the place of one that was killed, while its member list still shows that one. Without what
- * {@link PartitionGains} notes in the promotion itself, the promoted owner stores and loads at once, though a batch of the
+ * {@code PartitionGains} notes in the promotion itself, the promoted owner stores and loads at once, though a batch of the
  * killed member still holds its right to write.
  */
 @ExtendWith(SharedShards.class)

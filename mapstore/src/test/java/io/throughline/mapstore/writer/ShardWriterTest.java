@@ -12,6 +12,7 @@ import com.hazelcast.core.LifecycleService;
 import com.hazelcast.internal.partition.InternalPartition;
 import com.hazelcast.internal.partition.InternalPartitionService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.hazelcast.access.MemberPartitions;
 import io.throughline.mapstore.shard.ShardPool;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -207,7 +208,8 @@ class ShardWriterTest {
         InternalPartition mine = stub(
                 InternalPartition.class,
                 (proxy, method, arguments) -> method.getName().equals("isLocal"));
-        return new Ownership(stub(InternalPartitionService.class, (proxy, method, arguments) -> mine));
+        return new Ownership(
+                new MemberPartitions(stub(InternalPartitionService.class, (proxy, method, arguments) -> mine)));
     }
 
     private Object hang() throws SQLException, InterruptedException {

@@ -12,31 +12,47 @@ import java.util.function.Predicate;
  *     conditional operations and whatever has no answer always count as direct
  * @param moved whether the key's partition may have changed its owner while this was under way
  * @param cutOff whether this may have been answered by a member that was cut off from the others
+ * @param clockShifted whether a member with a wrong clock may have kept an entry in memory beyond its end
+ * @param rowsRead when the last of the final rows had been read, ns
  */
 public record Circumstances(
-        long staleness, Predicate<Operation> fellBack, Predicate<Operation> moved, Predicate<Operation> cutOff) {
+        long staleness,
+        Predicate<Operation> fellBack,
+        Predicate<Operation> moved,
+        Predicate<Operation> cutOff,
+        Predicate<Operation> clockShifted,
+        long rowsRead) {
 
     /** How long an entry lives in memory as the grid is shipped, ns. */
     public static final long TTL = 5_000_000_000L;
 
     /** Nothing happened: all is linearizable, but for what resilient clients do directly. */
     public static Circumstances calm() {
-        return new Circumstances(TTL, operation -> false, operation -> false, operation -> false);
+        return new Circumstances(
+                TTL, operation -> false, operation -> false, operation -> false, operation -> false, 0);
     }
 
     public Circumstances staleness(long bound) {
-        return new Circumstances(bound, fellBack, moved, cutOff);
+        return new Circumstances(bound, fellBack, moved, cutOff, clockShifted, rowsRead);
     }
 
     public Circumstances fellBack(Predicate<Operation> those) {
-        return new Circumstances(staleness, those, moved, cutOff);
+        return new Circumstances(staleness, those, moved, cutOff, clockShifted, rowsRead);
     }
 
     public Circumstances moved(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, those, cutOff);
+        return new Circumstances(staleness, fellBack, those, cutOff, clockShifted, rowsRead);
     }
 
     public Circumstances cutOff(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, those);
+        return new Circumstances(staleness, fellBack, moved, those, clockShifted, rowsRead);
+    }
+
+    public Circumstances clockShifted(Predicate<Operation> those) {
+        return new Circumstances(staleness, fellBack, moved, cutOff, those, rowsRead);
+    }
+
+    public Circumstances rowsRead(long moment) {
+        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, moment);
     }
 }

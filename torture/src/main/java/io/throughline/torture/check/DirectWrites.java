@@ -1,9 +1,9 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,29 +18,32 @@ final class DirectWrites {
         history.stream().filter(this::isDirect).forEach(writes::add);
     }
 
+    /** The SQL client counts as one, because its writes are direct writes that run once. */
     static boolean isResilient(Operation operation) {
-        return operation.kind() == ClientKind.RESILIENT || operation.kind() == ClientKind.PYTHON;
+        return operation.kind() == ClientKind.RESILIENT
+                || operation.kind() == ClientKind.PYTHON
+                || operation.kind() == ClientKind.SQL;
     }
 
     boolean isDirect(Operation operation) {
-        boolean write = !(operation.action() instanceof Action.Get) && operation.outcome() != Outcome.REFUSED;
+        boolean write = !(operation.action() instanceof Action.Get) && operation.outcome() != AnswerKind.REFUSED;
         return write
                 && isResilient(operation)
                 && (!(operation.action() instanceof Action.Put)
-                        || operation.outcome() == Outcome.UNKNOWN
+                        || operation.outcome() == AnswerKind.UNKNOWN
                         || circumstances.fellBack().test(operation));
     }
 
     /** Whether memory may have been behind when this was answered from it. A client reads what it wrote directly from the primary. */
     boolean leaveBehind(Operation operation) {
         return writes.stream()
-                .filter(write -> write.client() != operation.client() || write.outcome() == Outcome.UNKNOWN)
+                .filter(write -> write.client() != operation.client() || write.outcome() == AnswerKind.UNKNOWN)
                 .anyMatch(write -> overlaps(write, operation));
     }
 
     private boolean overlaps(Operation write, Operation operation) {
         boolean over =
-                write.outcome() == Outcome.OK && write.completed() < operation.invoked() - circumstances.staleness();
+                write.outcome() == AnswerKind.OK && write.completed() < operation.invoked() - circumstances.staleness();
         return !over && write.invoked() <= operation.completed();
     }
 }

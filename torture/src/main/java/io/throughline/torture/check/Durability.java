@@ -3,6 +3,7 @@ package io.throughline.torture.check;
 import io.throughline.torture.history.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What is stored at the end is what the last acknowledged write left, or a later one: the end of an order that explains all. */
@@ -16,14 +17,14 @@ final class Durability {
      */
     static SearchResult search(KeyHistory history, StoredValue stored, int bound) {
         return new Search(
-                        Stream.concat(history.steps(), Stream.of(lastLook(stored)))
+                        Stream.concat(history.steps(), Stream.of(lastLook(history, stored)))
                                 .toList(),
                         bound)
                 .run();
     }
 
     static Finding finding(KeyHistory history, StoredValue stored) {
-        List<Operation> shown = new Shrinker(history.obligations(), List.of(lastLook(stored)))
+        List<Operation> shown = new Shrinker(history.obligations(), List.of(lastLook(history, stored)))
                 .shrink().stream().map(Obligation::operation).toList();
         String sentence = "At the end %s holds %s, which no order of the acknowledged operations of key %s ends with."
                 .formatted(stored.copy(), Wording.value(stored.value()), history.key());
@@ -55,14 +56,11 @@ final class Durability {
     }
 
     /** A read after everything, but for writes that may come at any time. */
-    private static Step lastLook(StoredValue stored) {
+    private static Step lastLook(KeyHistory history, StoredValue stored) {
+        Set<State> states = stored.value() == null
+                ? history.ends().absentBy(history.circumstances().rowsRead())
+                : Set.of(State.of(stored.value()));
         return new Step(
-                -1,
-                Finding.NO_OPERATION,
-                Step.NEVER_OVER,
-                Step.NEVER_OVER,
-                true,
-                new Effect.Reads(State.of(stored.value())),
-                List.of());
+                -1, Finding.NO_OPERATION, Step.NEVER_OVER, Step.NEVER_OVER, true, Effect.readsOneOf(states), List.of());
     }
 }

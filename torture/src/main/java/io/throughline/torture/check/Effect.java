@@ -40,6 +40,59 @@ sealed interface Effect {
     /** The same without what it asks of the state that it finds. An effect that then does nothing has to go. */
     Effect blind();
 
+    /** Returns the effect of a read that any of these states explains. */
+    static Effect readsOneOf(Set<State> states) {
+        return states.size() == 1 ? new Reads(states.iterator().next()) : new ReadsOneOf(states);
+    }
+
+    /** Found no entry, where values with a time to live may have ended. The key keeps such a value as its state. */
+    record ReadsOneOf(Set<State> needs) implements Effect {
+
+        @Override
+        public boolean admits(State state) {
+            return needs.contains(state);
+        }
+
+        @Override
+        public State after(State state) {
+            return state;
+        }
+
+        @Override
+        public boolean changes() {
+            return false;
+        }
+
+        @Override
+        public Effect blind() {
+            return this;
+        }
+    }
+
+    /** A put-if-absent that succeeded, where values with a time to live may have ended. */
+    record ReplacesOneOf(Set<State> needs, State value) implements Effect {
+
+        @Override
+        public boolean admits(State state) {
+            return needs.contains(state);
+        }
+
+        @Override
+        public State after(State state) {
+            return value;
+        }
+
+        @Override
+        public Optional<State> makes() {
+            return Optional.of(value);
+        }
+
+        @Override
+        public Effect blind() {
+            return new Writes(value);
+        }
+    }
+
     record Reads(State seen) implements Effect {
 
         @Override

@@ -2,8 +2,8 @@ package io.throughline.torture.check;
 
 import io.throughline.torture.check.KeyHistory.Sight;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,7 +41,7 @@ final class ForeignValues {
     private static Optional<Operation> refused(KeyHistory history, State seen) {
         return history.obligations().stream()
                 .map(Obligation::operation)
-                .filter(operation -> operation.outcome() == Outcome.REFUSED && would(operation.action(), seen))
+                .filter(operation -> operation.outcome() == AnswerKind.REFUSED && would(operation.action(), seen))
                 .findFirst();
     }
 

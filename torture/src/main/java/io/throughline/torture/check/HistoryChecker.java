@@ -1,6 +1,8 @@
 package io.throughline.torture.check;
 
+import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Operation;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -41,15 +43,18 @@ public final class HistoryChecker {
 
     /** The same, but asks for the copies of one key at a time, because those of a long run would fill the heap. */
     public CheckResult check(Collection<Operation> history, Function<String, List<StoredValue>> stored) {
-        Map<String, List<Operation>> ofKey =
-                history.stream().collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
-        return summed(ofKey.entrySet().stream()
-                .map(each -> check(each.getKey(), each.getValue(), stored.apply(each.getKey())))
-                .toList());
-    }
-
-    private KeyResult check(String key, List<Operation> history, List<StoredValue> stored) {
-        return new KeyCheck(new KeyHistory(key, history, circumstances), stored, bound).run();
+        Counts counts = new Counts(history);
+        Map<String, List<Operation>> ofKey = history.stream()
+                .filter(operation -> !(operation.action() instanceof Action.Count))
+                .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
+        List<KeyResult> results = new ArrayList<>();
+        ofKey.forEach((key, operations) -> {
+            KeyHistory keyHistory = new KeyHistory(key, operations, circumstances);
+            results.add(new KeyCheck(keyHistory, stored.apply(key), bound).run());
+            counts.add(keyHistory);
+        });
+        counts.violation().ifPresent(results::add);
+        return summed(results);
     }
 
     private static CheckResult summed(List<KeyResult> keys) {

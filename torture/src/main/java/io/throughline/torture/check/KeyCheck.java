@@ -41,6 +41,9 @@ final class KeyCheck {
         Map<Integer, Finding> ofOperation = new LinkedHashMap<>();
         Stream.of(
                         ForeignValues.in(history),
+                        InvalidPuts.in(history),
+                        EndedValues.in(history),
+                        WholeMapReads.in(history),
                         Counters.in(history),
                         OwnWrites.in(history),
                         ResurrectedDeletes.in(history),
@@ -61,8 +64,10 @@ final class KeyCheck {
     }
 
     private void durable() {
+        long rowsRead = history.circumstances().rowsRead();
+        List<StoredValue> live = stored.stream().map(copy -> copy.at(rowsRead)).toList();
         Set<State> searched = new HashSet<>();
-        for (StoredValue copy : stored) {
+        for (StoredValue copy : live) {
             if (!searched.add(State.of(copy.value()))) {
                 continue;
             }
@@ -73,6 +78,8 @@ final class KeyCheck {
                 return;
             }
         }
-        Durability.difference(history, stored).ifPresent(findings::add);
+        EndedValues.wrongEnd(history, stored)
+                .or(() -> Durability.difference(history, live))
+                .ifPresent(findings::add);
     }
 }

@@ -1,8 +1,8 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +22,15 @@ final class KeyHistory {
 
     private final String key;
     private final List<Obligation> obligations;
+    private final Circumstances circumstances;
+    private final Ends ends;
     private final Map<Integer, Operation> operations = new HashMap<>();
 
     KeyHistory(String key, List<Operation> history, Circumstances circumstances) {
         this.key = key;
         this.obligations = Obligations.of(history, circumstances);
+        this.circumstances = circumstances;
+        this.ends = new Ends(history);
         history.forEach(operation -> operations.put(operation.id(), operation));
     }
 
@@ -36,6 +40,14 @@ final class KeyHistory {
 
     List<Obligation> obligations() {
         return obligations;
+    }
+
+    Circumstances circumstances() {
+        return circumstances;
+    }
+
+    Ends ends() {
+        return ends;
     }
 
     Operation operation(int id) {
@@ -50,11 +62,12 @@ final class KeyHistory {
         return obligations.stream().flatMap(each -> each.steps().stream());
     }
 
-    /** Reads that were answered. */
+    /** Reads that were answered, and that only one state explains. */
     Stream<Sight> reads() {
         return obligations.stream()
-                .filter(each -> each.operation().outcome() == Outcome.OK
-                        && each.operation().action() instanceof Action.Get)
+                .filter(each -> each.operation().outcome() == AnswerKind.OK
+                        && each.operation().action() instanceof Action.Get
+                        && each.steps().stream().anyMatch(step -> step.effect() instanceof Effect.Reads))
                 .map(each -> new Sight(
                         each.operation(),
                         each.steps().get(0).from(),
@@ -64,13 +77,19 @@ final class KeyHistory {
     /** Whatever was seen for certain: by reads and swaps, and by conditions that held. */
     Stream<Sight> sights() {
         return obligations.stream()
-                .map(Obligation::operation)
-                .flatMap(operation ->
-                        seenBy(operation).map(seen -> new Sight(operation, operation.invoked(), seen)).stream());
+                .flatMap(each ->
+                        seenBy(each.operation()).map(seen -> new Sight(each.operation(), from(each), seen)).stream());
+    }
+
+    private static long from(Obligation obligation) {
+        return obligation.steps().stream()
+                .mapToLong(Step::from)
+                .min()
+                .orElse(obligation.operation().invoked());
     }
 
     private static Optional<State> seenBy(Operation operation) {
-        if (operation.outcome() != Outcome.OK) {
+        if (operation.outcome() != AnswerKind.OK) {
             return Optional.empty();
         }
         if (operation.action() instanceof Action.Get get) {

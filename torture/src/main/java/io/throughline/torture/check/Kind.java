@@ -3,13 +3,18 @@ package io.throughline.torture.check;
 /** What kind of promise was broken. */
 public enum Kind {
     REFUSED_VALUE("a refused value was read"),
+    INVALID_ACKNOWLEDGED("a put that violates a constraint was acknowledged"),
     UNWRITTEN_VALUE("a value was read that nobody wrote"),
     RESURRECTED_DELETE("a deleted value came back"),
     OWN_WRITE_LOST("a client did not read its own write"),
     LOST_INCREMENT("two increments got one number"),
     STALE_READ("a read was further behind than promised"),
+    ENDED_VALUE("a value was seen after its time to live"),
+    WRONG_WHOLE_MAP_READ("a whole-map call missed an acknowledged write"),
+    WRONG_COUNT("a map had more or fewer entries than a call counted"),
     NOT_LINEARIZABLE("no order explains what was seen"),
     NOT_DURABLE("what was acknowledged is not what is stored"),
+    WRONG_END("a row does not end when its write said"),
     COPIES_DIFFER("the copies of a row differ");
 
     private final String title;

@@ -9,10 +9,11 @@ import io.throughline.torture.check.Effect.Replaces;
 import io.throughline.torture.check.Effect.Writes;
 import io.throughline.torture.check.Effect.WritesSomeNumber;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The moments at which one operation may have looked at its key and changed it. Not thread-safe; used once. */
 final class Moments {
@@ -22,6 +23,7 @@ final class Moments {
     private final boolean decidesBehind;
     private final boolean mayRunTwice;
     private final long oldest;
+    private final Ends ends;
     private final List<Step> steps = new ArrayList<>();
     private int nextId;
 
@@ -29,17 +31,19 @@ final class Moments {
      * @param firstId id of the first step
      * @param behind how far what it decides on may be behind, ns; 0 where it decides on what is current
      */
-    Moments(Operation operation, int firstId, long behind, boolean mayRunTwice) {
+    Moments(Operation operation, int firstId, long behind, boolean mayRunTwice, Ends ends) {
+        this.ends = ends;
         this.operation = operation;
         this.nextId = firstId;
-        this.unknown = operation.outcome() == Outcome.UNKNOWN;
+        this.unknown = operation.outcome() == AnswerKind.UNKNOWN;
         this.decidesBehind = behind > 0;
         this.oldest = operation.invoked() - behind;
         this.mayRunTwice = mayRunTwice;
     }
 
     List<Step> steps() {
-        if (operation.outcome() != Outcome.REFUSED) {
+        // WholeMapReads checks the whole-map calls, which have no place in the order.
+        if (operation.outcome() != AnswerKind.REFUSED && !operation.call().readsWholeMap()) {
             Action action = operation.action();
             if (action instanceof Action.Get get) {
                 get(get);
@@ -62,21 +66,32 @@ final class Moments {
 
     private void get(Action.Get get) {
         if (!unknown) {
-            readStep(new Reads(State.of(get.seen())));
+            readStep(Effect.readsOneOf(lookingLike(State.of(get.seen()))));
         }
     }
 
     private void replace(Action.ReplaceIfSame replace) {
         State expected = State.of(replace.expected());
         State value = State.of(replace.value());
+        Set<State> found = lookingLike(expected);
+        Effect replaces = found.size() == 1 ? new Replaces(expected, value) : new Effect.ReplacesOneOf(found, value);
         if (!unknown && !replace.replaced()) {
             readStep(new Differs(expected));
-            again(decidesBehind ? new Writes(value) : new Replaces(expected, value));
+            again(decidesBehind ? new Writes(value) : replaces);
         } else if (decidesBehind) {
-            writeAfter(readStep(new Reads(expected)), new Writes(value));
+            writeAfter(readStep(Effect.readsOneOf(found)), new Writes(value));
         } else {
-            write(new Replaces(expected, value));
+            write(replaces);
         }
+    }
+
+    /** Returns the states in which this operation may have seen what it saw. */
+    private Set<State> lookingLike(State seen) {
+        return seen.equals(State.ABSENT) ? ends.absentBy(lastMoment()) : Set.of(seen);
+    }
+
+    private long lastMoment() {
+        return unknown ? Step.NEVER_OVER : operation.completed();
     }
 
     private void increment(Action.Increment increment) {
@@ -146,8 +161,7 @@ final class Moments {
     }
 
     private Step add(long from, boolean mandatory, Effect effect, List<Integer> after) {
-        long to = unknown ? Step.NEVER_OVER : operation.completed();
-        Step step = new Step(nextId++, operation.id(), from, to, mandatory, effect, after);
+        Step step = new Step(nextId++, operation.id(), from, lastMoment(), mandatory, effect, after);
         steps.add(step);
         return step;
     }

@@ -1,9 +1,9 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +19,7 @@ final class Obligations {
 
     private final Circumstances circumstances;
     private final DirectWrites direct;
+    private final Ends ends;
     private final List<Obligation> obligations = new ArrayList<>();
     private final Map<Integer, Integer> lastOfClient = new HashMap<>();
     private int nextId;
@@ -26,6 +27,7 @@ final class Obligations {
     private Obligations(List<Operation> history, Circumstances circumstances) {
         this.circumstances = circumstances;
         this.direct = new DirectWrites(history, circumstances);
+        this.ends = new Ends(history);
     }
 
     /**
@@ -48,7 +50,7 @@ final class Obligations {
         boolean twice =
                 !DirectWrites.isResilient(operation) && circumstances.moved().test(operation);
         long behind = isBehind(operation) ? circumstances.staleness() : 0;
-        List<Step> steps = new Moments(operation, nextId, behind, twice).steps();
+        List<Step> steps = new Moments(operation, nextId, behind, twice, ends).steps();
         nextId += steps.size();
         obligations.add(new Obligation(operation, steps));
     }
@@ -78,7 +80,7 @@ final class Obligations {
         List<Step> steps = obligation.steps().stream()
                 .map(step -> step.from() < operation.invoked() ? after(step, operation, cacheWrites) : step)
                 .toList();
-        if (operation.outcome() == Outcome.OK && steps.stream().anyMatch(Step::mandatory)) {
+        if (operation.outcome() == AnswerKind.OK && steps.stream().anyMatch(Step::mandatory)) {
             lastOfClient.put(operation.client(), lastMandatory(steps).id());
         }
         return new Obligation(operation, steps);

@@ -1,8 +1,8 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** How an operation is named to a person. Stateless. */
@@ -40,16 +40,19 @@ public final class Wording {
 
     private static String asked(Action action) {
         if (action instanceof Action.Put put) {
-            return "put " + value(put.value());
+            return "put " + value(put.value()) + ttl(put.ttlMillis());
         }
         if (action instanceof Action.Remove) {
             return "remove";
         }
         if (action instanceof Action.ReplaceIfSame replace) {
-            return "replace " + value(replace.expected()) + " by " + value(replace.value());
+            return "replace " + value(replace.expected()) + " by " + value(replace.value()) + ttl(replace.ttlMillis());
         }
         if (action instanceof Action.Swap swap) {
             return "swap in " + value(swap.value());
+        }
+        if (action instanceof Action.Count) {
+            return "count";
         }
         if (action instanceof Action.Keep) {
             return "no change";
@@ -60,9 +63,13 @@ public final class Wording {
         return action instanceof Action.Increment ? "increment" : "get";
     }
 
+    private static String ttl(long millis) {
+        return millis == Action.PERMANENT ? "" : " for " + millis + " ms";
+    }
+
     private static String answer(Operation operation) {
-        if (operation.outcome() != Outcome.OK) {
-            return operation.outcome() == Outcome.REFUSED ? ", refused" : ", unknown";
+        if (operation.outcome() != AnswerKind.OK) {
+            return operation.outcome() == AnswerKind.REFUSED ? ", refused" : ", unknown";
         }
         if (operation.action() instanceof Action.Get get) {
             return " → " + value(get.seen());
@@ -72,6 +79,9 @@ public final class Wording {
         }
         if (operation.action() instanceof Action.ReplaceIfSame replace) {
             return replace.replaced() ? " → done" : " → it was another";
+        }
+        if (operation.action() instanceof Action.Count count) {
+            return " → " + count.entries();
         }
         return operation.action() instanceof Action.Increment increment ? " → " + increment.result() : "";
     }

@@ -1,7 +1,7 @@
 package io.throughline.torture.clients;
 
 import io.throughline.torture.history.Action;
-import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.AnswerKind;
 import java.util.Map;
 
 /**
@@ -14,4 +14,4 @@ import java.util.Map;
  * @param error what the client was told, empty where all went well
  */
 public record Answer(
-        Map<String, Action> actions, long invoked, long completed, Outcome outcome, boolean direct, String error) {}
+        Map<String, Action> actions, long invoked, long completed, AnswerKind outcome, boolean direct, String error) {}

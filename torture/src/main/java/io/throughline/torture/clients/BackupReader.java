@@ -11,6 +11,8 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.PartitionSpecificRunnable;
+import io.throughline.torture.format.KeyTexts;
+import io.throughline.torture.format.ValueTexts;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.HashMap;
@@ -65,7 +67,7 @@ final class BackupReader implements Callable<Map<String, String>>, HazelcastInst
         NodeEngineImpl member = Objects.requireNonNull(engine, "Hazelcast sets the instance before it runs a task");
         Map<String, String> held = new HashMap<>();
         for (String key : keys) {
-            Data data = member.toData(key);
+            Data data = member.toData(KeyTexts.key(key));
             int partition = member.getPartitionService().getPartitionId(data);
             if (member.getThisAddress()
                     .equals(member.getPartitionService().getPartition(partition).getReplicaAddress(FIRST_BACKUP))) {
@@ -87,7 +89,7 @@ final class BackupReader implements Callable<Map<String, String>>, HazelcastInst
         // Expiry is judged as on an owner: a backup keeps expired entries for some seconds more, but never serves them.
         return record == null || store.isExpired(key, Clock.currentTimeMillis(), false)
                 ? null
-                : member.toObject(record.getValue());
+                : ValueTexts.text(member.toObject(record.getValue()));
     }
 
     private record OnPartitionThread(int partition, Runnable task) implements PartitionSpecificRunnable {

@@ -1,7 +1,7 @@
 package io.throughline.torture.clients;
 
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
-import io.throughline.torture.history.Outcome;
 import io.throughline.torture.history.Request;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -88,7 +88,7 @@ final class ChildClient implements TortureClient {
 
     private Answer unknown(Request asked, long sent) {
         return new Answer(
-                asked.actions(), sent, clock.now(), Outcome.UNKNOWN, true, "UNKNOWN: the client's process ended");
+                asked.actions(), sent, clock.now(), AnswerKind.UNKNOWN, true, "UNKNOWN: the client's process ended");
     }
 
     @Override

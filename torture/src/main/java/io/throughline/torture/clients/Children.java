@@ -2,9 +2,10 @@ package io.throughline.torture.clients;
 
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.member.JavaCommand;
-import io.throughline.member.JvmFlags;
-import io.throughline.member.OwnSession;
+import io.throughline.localmembers.JavaCommand;
+import io.throughline.localmembers.OwnSession;
+import io.throughline.mapstore.internal.JvmFlags;
+import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
 import java.io.IOException;
@@ -24,15 +25,16 @@ import java.util.function.IntSupplier;
  *
  * @param python the interpreter, which has to find the package {@code throughline}
  * @param folder of scripts and logs
+ * @param values how the clients turn texts into values
  */
-public record Children(String python, Path folder) {
+public record Children(String python, Path folder, ValueTexts values) {
 
     private static final String SCRIPT = "resilient_client.py";
     private static final String NEEDS = "import throughline, hazelcast, psycopg";
     private static final int CHECK_SECONDS = 20;
 
     /** A member of the grid within an application. */
-    public Seat embedded(TortureGrid grid, String map, IntSupplier numbers, RunClock clock) {
+    public Seat embedded(TortureGrid grid, IntSupplier numbers, RunClock clock) {
         List<String> options = new ArrayList<>(JvmFlags.member());
         options.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC"));
         options.addAll(grid.embeddedJvmOptions());
@@ -40,21 +42,21 @@ public record Children(String python, Path folder) {
                 "-Dlogback.configurationFile=io/throughline/cli/logback.xml", "-Dhazelcast.logging.type=slf4j"));
         List<String> arguments = List.of(
                 grid.local().directory().config().toString(),
-                map,
                 Integer.toString(grid.embeddedPort()),
-                Long.toString(clock.origin()));
+                Long.toString(clock.origin()),
+                values.name());
         List<String> command = JavaCommand.of(options, List.of(), EmbeddedClient.class, arguments);
         return seat(ClientKind.EMBEDDED, command, numbers, clock);
     }
 
     /** The resilient map in Python. */
-    public Seat python(TortureGrid grid, String map, IntSupplier numbers, RunClock clock) {
+    public Seat python(TortureGrid grid, IntSupplier numbers, RunClock clock) {
         List<String> command = new ArrayList<>(List.of(
                 python,
                 script().toString(),
                 grid.local().directory().throughlineYaml().toString(),
-                map,
-                Long.toString(clock.origin())));
+                Long.toString(clock.origin()),
+                values.name()));
         command.addAll(grid.local().directory().existingState().memberAddresses());
         return seat(ClientKind.PYTHON, command, numbers, clock);
     }

@@ -3,6 +3,7 @@ package io.throughline.torture.clients;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.Throughline;
+import io.throughline.torture.format.ValueTexts;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -25,18 +26,19 @@ public final class EmbeddedClient {
 
     private EmbeddedClient() {}
 
-    /** @param arguments folder of the configuration, name of the map, port of the member, origin of the run's clock */
+    /** @param arguments folder of the configuration, port of the member, origin of the run's clock, {@link ValueTexts} */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         System.setOut(System.err); // for the log
         Path folder = Path.of(arguments[0]);
         Config config =
                 Config.loadFromFile(new File(folder.toFile(), "hazelcast.yaml")).setInstanceName("embedded");
-        config.getNetworkConfig().setPort(Integer.parseInt(arguments[2])).setPortAutoIncrement(false);
+        config.getNetworkConfig().setPort(Integer.parseInt(arguments[1])).setPortAutoIncrement(false);
         HazelcastInstance member =
                 Throughline.open(folder.resolve("throughline.yaml")).join(config);
-        TimedCalls calls =
-                new TimedCalls(new MapCalls(member, arguments[1]), new RunClock(Long.parseLong(arguments[3])));
+        TimedCalls calls = new TimedCalls(
+                CallsByMap.of(ValueTexts.valueOf(arguments[3]), (map, values) -> new MapCalls(member, map, values)),
+                new RunClock(Long.parseLong(arguments[2])));
         serve(member, calls, answers);
         if (!member.getLifecycleService().isRunning()) {
             System.exit(FENCED);

@@ -1,6 +1,7 @@
 package io.throughline.torture.clients;
 
 import com.hazelcast.map.EntryProcessor;
+import io.throughline.torture.format.ValueTexts;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -10,35 +11,40 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It has a backup processor of its own, which sets the owner's result. {@link ActionProcessor} has the default one.
  */
-final class Increment implements EntryProcessor<String, String, Long> {
+final class Increment implements EntryProcessor<Object, Object, Long> {
 
     private static final long serialVersionUID = 1;
 
+    private final ValueTexts values;
     private long counted;
+
+    Increment(ValueTexts values) {
+        this.values = values;
+    }
 
     static long after(@Nullable String number) {
         return number == null ? 1 : Long.parseLong(number) + 1;
     }
 
     @Override
-    public Long process(Map.Entry<String, @Nullable String> entry) {
-        counted = after(entry.getValue());
-        entry.setValue(Long.toString(counted));
+    public Long process(Map.Entry<Object, @Nullable Object> entry) {
+        counted = after(ValueTexts.text(entry.getValue()));
+        entry.setValue(values.value(Long.toString(counted)));
         return counted;
     }
 
     @Override
-    public EntryProcessor<String, String, Long> getBackupProcessor() {
-        return new SetTo(Long.toString(counted));
+    public EntryProcessor<Object, Object, Long> getBackupProcessor() {
+        return new SetTo(Long.toString(counted), values);
     }
 
-    private record SetTo(String value) implements EntryProcessor<String, String, Long> {
+    private record SetTo(String text, ValueTexts values) implements EntryProcessor<Object, Object, Long> {
 
         private static final long serialVersionUID = 1;
 
         @Override
-        public @Nullable Long process(Map.Entry<String, String> entry) {
-            entry.setValue(value);
+        public @Nullable Long process(Map.Entry<Object, Object> entry) {
+            entry.setValue(values.value(text));
             return null;
         }
     }

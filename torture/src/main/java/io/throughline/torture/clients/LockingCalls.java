@@ -6,6 +6,8 @@ import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
+import io.throughline.torture.format.KeyTexts;
+import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Request;
@@ -14,29 +16,29 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The calls of the stock map that hold locks: {@code lock}, {@code tryLock} and transactions. */
-record LockingCalls(HazelcastInstance hazelcast, IMap<String, String> map) {
+record LockingCalls(HazelcastInstance hazelcast, IMap<Object, Object> map, ValueTexts values) {
 
     /** A lock that could not be given back during a fault ends after this time. It is also the timeout of a transaction. */
     private static final long LEASE_SECONDS = 10;
 
     private static final long TRY_MILLIS = 5;
 
-    Action lock(String key, Action.Swap swap) {
+    Action lock(Object key, Action.Swap swap) {
         map.lock(key, LEASE_SECONDS, TimeUnit.SECONDS);
         return swapAndUnlock(key, swap);
     }
 
-    Action tryLock(String key, Action.Swap swap) throws InterruptedException {
+    Action tryLock(Object key, Action.Swap swap) throws InterruptedException {
         return map.tryLock(key, TRY_MILLIS, TimeUnit.MILLISECONDS, LEASE_SECONDS, TimeUnit.SECONDS)
                 ? swapAndUnlock(key, swap)
                 : new Action.Keep();
     }
 
     /** If the lease has ended meanwhile, {@code unlock} throws, and the swap counts as unknown. */
-    private Action swapAndUnlock(String key, Action.Swap swap) {
+    private Action swapAndUnlock(Object key, Action.Swap swap) {
         try {
-            String found = map.get(key);
-            map.set(key, swap.value());
+            String found = ValueTexts.text(map.get(key));
+            map.set(key, values.value(swap.value()));
             return new Action.Swap(found, swap.value());
         } finally {
             map.unlock(key);
@@ -53,8 +55,8 @@ record LockingCalls(HazelcastInstance hazelcast, IMap<String, String> map) {
         transaction.beginTransaction();
         Map<String, Action> done = new HashMap<>();
         try {
-            TransactionalMap<String, String> entries = transaction.getMap(map.getName());
-            request.actions().forEach((key, asked) -> done.put(key, write(entries, key, asked)));
+            TransactionalMap<Object, Object> entries = transaction.getMap(map.getName());
+            request.actions().forEach((key, asked) -> done.put(key, write(entries, KeyTexts.key(key), asked)));
             if (request.call() != Call.ROLLBACK) {
                 transaction.commitTransaction();
                 return done;
@@ -68,16 +70,16 @@ record LockingCalls(HazelcastInstance hazelcast, IMap<String, String> map) {
         return done;
     }
 
-    private static Action write(TransactionalMap<String, String> entries, String key, Action asked) {
+    private Action write(TransactionalMap<Object, Object> entries, Object key, Action asked) {
         if (asked instanceof Action.Put put) {
-            entries.set(key, put.value());
+            entries.set(key, values.value(put.value()));
             return asked;
         } else if (asked instanceof Action.Remove) {
             entries.delete(key);
             return asked;
         } else if (asked instanceof Action.Swap swap) {
-            String found = entries.getForUpdate(key);
-            entries.set(key, swap.value());
+            String found = ValueTexts.text(entries.getForUpdate(key));
+            entries.set(key, values.value(swap.value()));
             return new Action.Swap(found, swap.value());
         }
         throw new IllegalArgumentException("a transaction can't do " + asked);

@@ -1,7 +1,7 @@
 package io.throughline.torture.clients;
 
 import io.throughline.mapstore.internal.CodedMessage;
-import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Request;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ record TimedCalls(GridCalls calls, RunClock clock) {
         long invoked = clock.now();
         try {
             GridCalls.Done done = calls.call(request);
-            return new Answer(done.actions(), invoked, clock.now(), Outcome.OK, done.direct(), "");
+            return new Answer(done.actions(), invoked, clock.now(), AnswerKind.OK, done.direct(), "");
         } catch (RuntimeException e) {
             long completed = clock.now();
             Optional<CodedMessage> coded = CodedMessage.of(e);
@@ -22,7 +22,7 @@ record TimedCalls(GridCalls calls, RunClock clock) {
                     request.actions(),
                     invoked,
                     completed,
-                    refused ? Outcome.REFUSED : Outcome.UNKNOWN,
+                    refused ? AnswerKind.REFUSED : AnswerKind.UNKNOWN,
                     calls.mayGoDirectly(),
                     coded.map(message -> message.outcome() + ": " + message.story())
                             .orElseGet(() -> "UNKNOWN " + e.getClass().getSimpleName() + ": " + e.getMessage()));

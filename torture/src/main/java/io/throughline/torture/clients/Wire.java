@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
-import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Request;
 import java.util.HashMap;
 import java.util.Locale;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * they found.
  *
  * <pre>
- * {"id": 7, "call": "SINGLE", "actions": {"k": {"do": "get"}}}
+ * {"id": 7, "map": "KV", "call": "SINGLE", "actions": {"k": {"do": "get"}}}
  * {"id": 7, "invoked": 1000, "completed": 2000, "outcome": "ok", "direct": false, "error": "", "actions": {"k": {"do": "get", "seen": "v"}}}
  * </pre>
  */
@@ -35,6 +36,7 @@ final class Wire {
     static String question(Question question) {
         ObjectNode line = JSON.createObjectNode()
                 .put("id", question.id())
+                .put("map", question.request().map().name())
                 .put("call", question.request().call().name());
         return withActions(line, question.request().actions());
     }
@@ -43,7 +45,10 @@ final class Wire {
         JsonNode line = parse(text);
         return new Question(
                 line.path("id").asLong(),
-                new Request(Call.valueOf(line.path("call").asText()), actions(line)));
+                new Request(
+                        MapName.valueOf(line.path("map").asText()),
+                        Call.valueOf(line.path("call").asText()),
+                        actions(line)));
     }
 
     static String response(Response response) {
@@ -66,7 +71,7 @@ final class Wire {
                         actions(line),
                         line.path("invoked").asLong(),
                         line.path("completed").asLong(),
-                        Outcome.valueOf(line.path("outcome").asText().toUpperCase(Locale.ROOT)),
+                        AnswerKind.valueOf(line.path("outcome").asText().toUpperCase(Locale.ROOT)),
                         line.path("direct").asBoolean(),
                         line.path("error").asText()));
     }
@@ -81,18 +86,21 @@ final class Wire {
         if (action instanceof Action.Get get) {
             node.put("do", "get").put("seen", get.seen());
         } else if (action instanceof Action.Put put) {
-            node.put("do", "put").put("value", put.value());
+            node.put("do", "put").put("value", put.value()).put("ttlMillis", put.ttlMillis());
         } else if (action instanceof Action.Remove) {
             node.put("do", "remove");
         } else if (action instanceof Action.ReplaceIfSame replace) {
             node.put("do", "replace")
                     .put("expected", replace.expected())
                     .put("value", replace.value())
-                    .put("replaced", replace.replaced());
+                    .put("replaced", replace.replaced())
+                    .put("ttlMillis", replace.ttlMillis());
         } else if (action instanceof Action.Swap swap) {
             node.put("do", "swap").put("seen", swap.seen()).put("value", swap.value());
         } else if (action instanceof Action.Increment increment) {
             node.put("do", "increment").put("result", increment.result());
+        } else if (action instanceof Action.Count count) {
+            node.put("do", "count").put("entries", count.entries());
         } else if (action instanceof Action.Unreported unreported) {
             write(unreported.asked(), node.put("do", "unreported").putObject("asked"));
         } else {
@@ -109,16 +117,18 @@ final class Wire {
     private static Action action(JsonNode node) {
         String deed = node.path("do").asText();
         String value = node.path("value").asText();
+        long ttlMillis = node.path("ttlMillis").asLong();
         return switch (deed) {
             case "get" -> new Action.Get(text(node, "seen"));
-            case "put" -> new Action.Put(value);
+            case "put" -> new Action.Put(value, ttlMillis);
             case "remove" -> new Action.Remove();
             case "replace" ->
                 new Action.ReplaceIfSame(
-                        text(node, "expected"), value, node.path("replaced").asBoolean());
+                        text(node, "expected"), value, node.path("replaced").asBoolean(), ttlMillis);
             case "swap" -> new Action.Swap(text(node, "seen"), value);
             case "increment" -> new Action.Increment(node.path("result").asLong());
             case "unreported" -> new Action.Unreported(action(node.path("asked")));
+            case "count" -> new Action.Count(node.path("entries").asInt());
             case "keep" -> new Action.Keep();
             default -> throw new IllegalArgumentException("'" + deed + "' can't be done");
         };

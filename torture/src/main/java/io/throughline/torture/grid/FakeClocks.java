@@ -1,6 +1,6 @@
 package io.throughline.torture.grid;
 
-import io.throughline.member.MemberProcessBuilder;
+import io.throughline.localmembers.MemberProcessBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

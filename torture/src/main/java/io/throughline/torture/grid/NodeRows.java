@@ -8,11 +8,14 @@ import java.util.Optional;
  *
  * @param node {@code host:port}
  * @param values by their keys; an empty one is a tombstone
+ * @param ends of the rows that have one, in ns since the run began
  */
-public record NodeRows(String shard, String node, boolean primary, Map<String, Optional<String>> values) {
+public record NodeRows(
+        String shard, String node, boolean primary, Map<String, Optional<String>> values, Map<String, Long> ends) {
 
     public NodeRows {
         values = Map.copyOf(values);
+        ends = Map.copyOf(ends);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.Map;
 /** A small disk for each node of one shard. Whoever is its primary, its disk can be filled. */
 public final class SmallDisks implements AutoCloseable {
 
-    private static final String SHARD = "shard-1";
+    static final String SHARD = "shard-1";
 
     private final LocalShards shards;
     private final Map<String, SmallDisk> disks = new LinkedHashMap<>();

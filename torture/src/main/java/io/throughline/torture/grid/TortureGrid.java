@@ -3,15 +3,15 @@ package io.throughline.torture.grid;
 import io.throughline.cli.LocalGrid;
 import io.throughline.cli.LocalGridConfig;
 import io.throughline.cli.local.GridWatch;
+import io.throughline.localmembers.MemberNetwork;
+import io.throughline.localmembers.MemberNotReadyException;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.FailoverWatch;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Progress;
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.member.MemberNetwork;
-import io.throughline.member.MemberNotReadyException;
-import io.throughline.member.MemberProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,6 +75,10 @@ public final class TortureGrid implements AutoCloseable {
         return new GridConfigReader().read(local.directory().throughlineYaml());
     }
 
+    public OwnerConnections owner() {
+        return new OwnerConnections(local.directory());
+    }
+
     public Path clientYaml() {
         return local.directory().config().resolve("hazelcast-client.yaml");
     }
@@ -104,10 +108,16 @@ public final class TortureGrid implements AutoCloseable {
 
     /** What is not as it should be, a line each. */
     public List<String> ailments() {
-        List<String> ailments = new ArrayList<>();
-        local.members().forEach(member -> ailment(member).ifPresent(ailments::add));
+        List<String> ailments = new ArrayList<>(memberAilments());
         local.shards().shards().forEach(shard -> ailments.addAll(ailments(shard)));
         return ailments;
+    }
+
+    /** Why members are not ready, a line each. */
+    public List<String> memberAilments() {
+        return local.members().stream()
+                .flatMap(member -> ailment(member).stream())
+                .toList();
     }
 
     private static Optional<String> ailment(MemberProcess member) {

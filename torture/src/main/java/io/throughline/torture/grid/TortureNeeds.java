@@ -1,6 +1,7 @@
 package io.throughline.torture.grid;
 
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.torture.format.Formats;
 import java.time.Duration;
 
 /**
@@ -11,5 +12,14 @@ import java.time.Duration;
  * @param clocks of members, that can be set
  * @param readFrom whom its members ask after a miss
  * @param ttl the time to live of its map
+ * @param formats of its map
+ * @param keepFor whether the maps that allow it keep their entries for an hour
  */
-public record TortureNeeds(boolean network, boolean disks, boolean clocks, ReadFrom readFrom, Duration ttl) {}
+public record TortureNeeds(
+        boolean network,
+        boolean disks,
+        boolean clocks,
+        ReadFrom readFrom,
+        Duration ttl,
+        Formats formats,
+        boolean keepFor) {}

@@ -2,10 +2,10 @@ package io.throughline.torture.grid;
 
 import io.throughline.cli.MemberSite;
 import io.throughline.cli.folder.GridDirectory;
-import io.throughline.member.FreePorts;
-import io.throughline.member.HazelcastYaml;
-import io.throughline.member.MemberNetwork;
-import io.throughline.member.MemberProcessBuilder;
+import io.throughline.localmembers.MemberNetwork;
+import io.throughline.localmembers.MemberProcessBuilder;
+import io.throughline.localpostgres.internal.PortClaims;
+import io.throughline.member.config.HazelcastYaml;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,8 +26,10 @@ final class TortureSite implements MemberSite, AutoCloseable {
             # --- From here on it is yours.
             undeclared-maps: refuse
             maps:
-              kv: {value-format: text}
-            read: {from: %s}
+              kv: {%1$s%5$s}
+              timed: {%1$s, entry-ttl: row, whole-map-calls: stored}
+              orders: {table: %3$s, shard: %4$s, value-format: json%5$s}
+            read: {from: %2$s}
             """;
 
     private static final String CALLING_PORTS = "throughline.torture.calling-ports";
@@ -35,7 +37,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
     private final GridDirectory directory;
     private final TortureNeeds needs;
     private final @Nullable FakeClocks clocks;
-    private final int embeddedPort = FreePorts.take(1).get(0);
+    private final int embeddedPort = PortClaims.untilExit(1).get(0);
     private @Nullable MemberNetwork network;
 
     TortureSite(GridDirectory directory, TortureNeeds needs) {
@@ -50,9 +52,15 @@ final class TortureSite implements MemberSite, AutoCloseable {
 
     @Override
     public List<String> addresses(List<Integer> ports) {
+        OrdersTable.create(directory);
         write(
                 directory.throughlineYaml(),
-                THROUGHLINE_YAML.formatted(needs.readFrom().name().toLowerCase(Locale.ROOT)));
+                THROUGHLINE_YAML.formatted(
+                        needs.formats(),
+                        needs.readFrom().name().toLowerCase(Locale.ROOT),
+                        OrdersTable.NAME,
+                        OrdersTable.SHARD,
+                        needs.keepFor() ? ", outside-writes: seen-at-once, keep-for: 1h" : ""));
         if (!needs.network()) {
             List<String> addresses = MemberSite.super.addresses(ports);
             writeHazelcastYaml(addresses, "");
@@ -70,6 +78,9 @@ final class TortureSite implements MemberSite, AutoCloseable {
     private void writeHazelcastYaml(List<String> addresses, String networkSettings) {
         String yaml = HazelcastYaml.forMembers(addresses, directory.throughlineYaml())
                 .replace("\n  network:\n", "\n  network:\n" + networkSettings)
+                .replace(
+                        "\n    blobs: *written-through\n",
+                        "\n    timed: *written-through\n    orders: *written-through\n")
                 .replaceFirst(
                         "(?<=\n {6}time-to-live-seconds: )\\d+",
                         Long.toString(needs.ttl().toSeconds()));

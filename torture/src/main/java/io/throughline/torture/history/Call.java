@@ -22,7 +22,12 @@ public enum Call {
     SET_TTL("setTtl", true),
     EVICT("evict", true),
     /** Reads the memory of the backup that would take the key's partition over. */
-    READ_BACKUP("backup", false);
+    READ_BACKUP("backup", false),
+    SIZE("size", false),
+    ENTRY_SET("entrySet", false),
+    /** {@code entrySet} with a predicate that selects the call's keys. */
+    QUERY("query", false),
+    ITERATOR("iterator", false);
 
     private final String text;
     private final boolean refusedAsWhole;
@@ -40,5 +45,10 @@ public enum Call {
     /** Whether a refusal proves that nothing was stored. A call with several keys or steps may have stored some of them. */
     public boolean isRefusedAsWhole() {
         return refusedAsWhole;
+    }
+
+    /** Whether it reads the rows of a whole map. */
+    public boolean readsWholeMap() {
+        return this == SIZE || this == ENTRY_SET || this == QUERY || this == ITERATOR;
     }
 }

@@ -11,5 +11,7 @@ public enum ClientKind {
     /** The resilient map in Python. */
     PYTHON,
     /** The stock client with a partitioning strategy, which sends some keys to other partitions than their own. */
-    STRATEGY
+    STRATEGY,
+    /** A program that writes rows with plain SQL, and never reads. */
+    SQL
 }

@@ -19,7 +19,7 @@ public record Operation(
         Action action,
         long invoked,
         long completed,
-        Outcome outcome) {
+        AnswerKind outcome) {
 
     public Operation {
         if (completed < invoked) {
@@ -36,7 +36,7 @@ public record Operation(
             Action action,
             long invoked,
             long completed,
-            Outcome outcome) {
+            AnswerKind outcome) {
         this(id, client, kind, Call.SINGLE, key, action, invoked, completed, outcome);
     }
 }

@@ -9,10 +9,14 @@ import java.util.TreeMap;
  *
  * @param actions by key. They are kept in the order of the keys, so that transactions take their locks in one order
  */
-public record Request(Call call, Map<String, Action> actions) {
+public record Request(MapName map, Call call, Map<String, Action> actions) {
 
     public Request {
         actions = Collections.unmodifiableMap(new TreeMap<>(actions));
+    }
+
+    public Request(Call call, Map<String, Action> actions) {
+        this(MapName.KV, call, actions);
     }
 
     public static Request single(String key, Action action) {

@@ -1,6 +1,6 @@
 package io.throughline.torture.nemesis;
 
-import io.throughline.member.MemberNetwork;
+import io.throughline.localmembers.MemberNetwork;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

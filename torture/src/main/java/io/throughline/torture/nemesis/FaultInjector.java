@@ -1,5 +1,7 @@
 package io.throughline.torture.nemesis;
 
+import java.util.List;
+
 /** One kind of fault. One at a time: healed before it begins again. */
 public interface FaultInjector {
 
@@ -11,4 +13,13 @@ public interface FaultInjector {
 
     /** Undoes what {@link #begin} did; what ended by it is started again by the watches. Idempotent. */
     void heal();
+
+    /**
+     * Called when all faults of the round are healed, for a fault from which the grid must recover before the rest of it is undone.
+     *
+     * @return what did not recover in time, a line each
+     */
+    default List<String> awaitRecovery() throws InterruptedException {
+        return List.of();
+    }
 }

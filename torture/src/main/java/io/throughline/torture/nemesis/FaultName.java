@@ -30,7 +30,18 @@ public enum FaultName {
             12,
             20,
             "two members don't hear each other for 12 to 20 s, and everyone else does; the oldest drops one of them"),
-    PAUSE_REPLAY("pause-replay", 1, 15, "a standby receives, and shows nothing new for 1 to 15 s");
+    PAUSE_REPLAY("pause-replay", 1, 15, "a standby receives, and shows nothing new for 1 to 15 s"),
+    SILENCE_PRIMARY(
+            "silence-primary",
+            20,
+            60,
+            "a primary answers nothing for 20 to 60 s; a standby is promoted, and the old host stays silent"),
+    CUT_FEED("cut-feed", 1, 15, "with --keep-for: the connections to a shard's change feed are ended for 1 to 15 s"),
+    DISABLE_TRIGGERS(
+            "disable-triggers",
+            1,
+            15,
+            "with --keep-for: the triggers of a shard's change feed are disabled for 1 to 15 s");
 
     private final String text;
     private final int shortestSeconds;
@@ -52,6 +63,11 @@ public enum FaultName {
     /** What it does, in one line. */
     public String deed() {
         return deed;
+    }
+
+    /** Tells whether it strikes the change feed, which only a run with {@code --keep-for} has. */
+    public boolean strikesFeed() {
+        return this == CUT_FEED || this == DISABLE_TRIGGERS;
     }
 
     int shortestSeconds() {

@@ -1,7 +1,8 @@
 package io.throughline.torture.nemesis;
 
 import io.throughline.cli.LocalGrid;
-import io.throughline.member.MemberNetwork;
+import io.throughline.localmembers.MemberNetwork;
+import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.grid.TortureGrid;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,26 +20,30 @@ public final class Faults {
      * @throws IllegalArgumentException if the grid isn't made for one of them
      */
     public static Map<FaultName, FaultInjector> of(
-            TortureGrid torture, List<FaultName> names, String map, LongSupplier clock) {
+            TortureGrid torture, List<FaultName> names, String map, KeyTable keys, LongSupplier clock) {
         Map<FaultName, FaultInjector> faults = new EnumMap<>(FaultName.class);
-        names.forEach(name -> faults.put(name, fault(torture, name, map, clock)));
+        names.forEach(name -> faults.put(name, fault(torture, name, map, keys, clock)));
         return faults;
     }
 
-    private static FaultInjector fault(TortureGrid torture, FaultName name, String map, LongSupplier clock) {
+    private static FaultInjector fault(
+            TortureGrid torture, FaultName name, String map, KeyTable keys, LongSupplier clock) {
         LocalGrid grid = torture.local();
         return switch (name) {
             case KILL_MEMBER -> MemberFault.kill(grid);
             case STALL_MEMBER -> MemberFault.stall(grid);
             case KILL_PRIMARY -> NodeFault.killPrimary(grid.shards());
             case STALL_PRIMARY -> NodeFault.stallPrimary(grid.shards());
+            case SILENCE_PRIMARY -> new SilencePrimary(torture);
             case KILL_STANDBY -> NodeFault.killStandby(grid.shards());
             case PAUSE_REPLAY -> new PauseReplay(grid.shards());
             case KILL_AHEAD -> new KillAhead(grid.shards());
             case REPLACE_WRITER -> new ReplaceWriter(grid);
-            case LOCK_KEYS -> new LockKeys(grid, map, clock);
+            case LOCK_KEYS -> new LockKeys(grid, map, keys, clock);
             case CUT_NETWORK -> new CutNetwork(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
             case CUT_LINK -> new CutLink(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
+            case CUT_FEED -> new CutFeed(torture.config());
+            case DISABLE_TRIGGERS -> new DisableTriggers(torture.config().shards(), torture.owner());
             case RESTART_ALL -> new RestartAll(grid);
             case FILL_DISK ->
                 torture.disks()

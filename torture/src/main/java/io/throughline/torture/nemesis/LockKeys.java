@@ -5,6 +5,8 @@ import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.cli.LocalGrid;
+import io.throughline.torture.format.KeyTable;
+import io.throughline.torture.format.KeyTexts;
 import io.throughline.torture.workload.Workload;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -26,14 +28,16 @@ final class LockKeys implements FaultInjector {
 
     private final LocalGrid grid;
     private final String map;
+    private final KeyTable keys;
     private final LongSupplier clock;
     private @Nullable HazelcastInstance holder;
-    private List<String> held = List.of();
+    private List<Object> held = List.of();
 
     /** @param clock ns since the run began */
-    LockKeys(LocalGrid grid, String map, LongSupplier clock) {
+    LockKeys(LocalGrid grid, String map, KeyTable keys, LongSupplier clock) {
         this.grid = grid;
         this.map = map;
+        this.keys = keys;
         this.clock = clock;
     }
 
@@ -43,13 +47,13 @@ final class LockKeys implements FaultInjector {
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "5"); // where another fault is under way
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         holder = client;
-        IMap<String, String> locked = client.getMap(map);
-        List<String> keys = IntStream.range(0, KEYS)
+        IMap<Object, Object> locked = client.getMap(map);
+        List<String> names = IntStream.range(0, KEYS)
                 .mapToObj(key -> Workload.SHARED_REGISTER.lasting((target + key) % Workload.SLOTS, clock.getAsLong()))
                 .toList();
-        held = keys;
-        keys.forEach(locked::lock);
-        return String.join(", ", keys);
+        held = names.stream().map(keys::key).map(KeyTexts::key).toList();
+        held.forEach(locked::lock);
+        return String.join(", ", names);
     }
 
     /** By the thread that has the locks. Left to the members, with the overlay taken out, a read was 8.5 s behind (docs/torture.md). */

@@ -1,7 +1,7 @@
 package io.throughline.torture.nemesis;
 
 import io.throughline.cli.LocalGrid;
-import io.throughline.member.MemberProcess;
+import io.throughline.localmembers.MemberProcess;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

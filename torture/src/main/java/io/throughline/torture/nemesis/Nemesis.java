@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,6 +43,7 @@ public final class Nemesis {
     private final LongSupplier clock;
     private final Consumer<String> say;
     private final List<Fault> events = new ArrayList<>();
+    private final List<String> unrecovered = new CopyOnWriteArrayList<>();
     private final Trouble trouble = new Trouble();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Duration recovery;
@@ -76,6 +78,9 @@ public final class Nemesis {
             if (!stopped.await(round.quiet().toMillis(), TimeUnit.MILLISECONDS)) {
                 trouble.begins(round, clock.getAsLong());
                 run(round);
+                for (Step step : round.steps()) {
+                    unrecovered.addAll(fault(step).awaitRecovery());
+                }
                 if (awaitWell()) {
                     trouble.ends(clock.getAsLong());
                 }
@@ -92,6 +97,11 @@ public final class Nemesis {
     /** In the order in which they were healed; complete once {@link #run} has returned. */
     public synchronized List<Fault> events() {
         return List.copyOf(events);
+    }
+
+    /** What did not recover from a fault in time, a line each. */
+    public List<String> unrecovered() {
+        return List.copyOf(unrecovered);
     }
 
     public List<Unrest> unrest() {

@@ -1,9 +1,9 @@
 package io.throughline.torture.nemesis;
 
 import io.throughline.cli.LocalGrid;
+import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Shard;
-import io.throughline.member.MemberProcess;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.throughline.torture.page;
 
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param seconds those in which an operation was completed, in order
  */
-public record ClientActivity(ClientKind kind, Map<Outcome, Long> outcomes, List<Second> seconds) {
+public record ClientActivity(ClientKind kind, Map<AnswerKind, Long> outcomes, List<Second> seconds) {
 
     /**
      * One second of the run, by when operations were completed.
@@ -43,7 +43,7 @@ public record ClientActivity(ClientKind kind, Map<Outcome, Long> outcomes, List<
         seconds = List.copyOf(seconds);
     }
 
-    public long count(Outcome outcome) {
+    public long count(AnswerKind outcome) {
         return outcomes.getOrDefault(outcome, 0L);
     }
 
@@ -56,7 +56,7 @@ public record ClientActivity(ClientKind kind, Map<Outcome, Long> outcomes, List<
                 .toList();
     }
 
-    private static Map<Outcome, Long> outcomes(List<Operation> history) {
+    private static Map<AnswerKind, Long> outcomes(List<Operation> history) {
         return history.stream().collect(Collectors.groupingBy(Operation::outcome, Collectors.counting()));
     }
 

@@ -6,9 +6,9 @@ import io.throughline.torture.check.CheckResult;
 import io.throughline.torture.check.Finding;
 import io.throughline.torture.check.StalestRead;
 import io.throughline.torture.check.Wording;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.Locale;
 
 /** A result for scripts, and what the page draws. Times are in milliseconds since the run began. Stateless. */
@@ -20,6 +20,8 @@ public final class JsonForm {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         CheckResult check = result.check();
         root.put("seed", result.seed())
+                .put("keyFormat", result.keyFormat())
+                .put("valueFormat", result.valueFormat())
                 .put("millis", millis(result.nanos()))
                 .put("verdict", lower(check.verdict()))
                 .put("keys", check.keys())
@@ -48,7 +50,7 @@ public final class JsonForm {
     private static ObjectNode activity(ClientActivity activity) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("kind", lower(activity.kind()));
-        for (Outcome outcome : Outcome.values()) {
+        for (AnswerKind outcome : AnswerKind.values()) {
             node.put(lower(outcome), activity.count(outcome));
         }
         node.withArray("seconds");

@@ -3,10 +3,10 @@ package io.throughline.torture.page;
 import io.throughline.torture.check.CheckResult;
 import io.throughline.torture.check.Finding;
 import io.throughline.torture.check.Wording;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.Locale;
 
 /** A result for a terminal. Used once. */
@@ -34,8 +34,8 @@ public final class TextSummary {
 
     private String written() {
         line(
-                "%.0f s, seed %d, %d keys",
-                result.nanos() / 1e9, result.seed(), result.check().keys());
+                "%.0f s, seed %d, %d keys (key-format: %s, value-format: %s)",
+                result.nanos() / 1e9, result.seed(), result.check().keys(), result.keyFormat(), result.valueFormat());
         faults();
         clients();
         stalest();
@@ -69,9 +69,9 @@ public final class TextSummary {
             line(
                     "  %-10s %10d %10d %10d",
                     named(activity.kind()),
-                    activity.count(Outcome.OK),
-                    activity.count(Outcome.REFUSED),
-                    activity.count(Outcome.UNKNOWN));
+                    activity.count(AnswerKind.OK),
+                    activity.count(AnswerKind.REFUSED),
+                    activity.count(AnswerKind.UNKNOWN));
         }
     }
 

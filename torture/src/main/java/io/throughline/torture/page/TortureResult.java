@@ -16,7 +16,13 @@ import java.util.List;
  * @param clients what each kind of client did, in the order of {@link io.throughline.torture.history.ClientKind}
  */
 public record TortureResult(
-        long seed, long nanos, List<Fault> faults, List<ClientActivity> clients, CheckResult check) {
+        long seed,
+        String keyFormat,
+        String valueFormat,
+        long nanos,
+        List<Fault> faults,
+        List<ClientActivity> clients,
+        CheckResult check) {
 
     public TortureResult {
         faults = List.copyOf(faults);
@@ -25,12 +31,19 @@ public record TortureResult(
 
     /** @param history all operations of the run, in any order */
     public static TortureResult of(
-            long seed, Collection<Operation> history, Collection<Fault> faults, CheckResult check) {
+            long seed,
+            String keyFormat,
+            String valueFormat,
+            Collection<Operation> history,
+            Collection<Fault> faults,
+            CheckResult check) {
         long lastOperation =
                 history.stream().mapToLong(Operation::completed).max().orElse(0);
         long lastFault = faults.stream().mapToLong(Fault::ended).max().orElse(0);
         return new TortureResult(
                 seed,
+                keyFormat,
+                valueFormat,
                 Math.max(lastOperation, lastFault),
                 faults.stream().sorted(Comparator.comparingLong(Fault::begun)).toList(),
                 ClientActivity.of(history),

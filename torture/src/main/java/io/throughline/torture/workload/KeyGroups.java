@@ -11,10 +11,10 @@ import java.util.List;
  * <p>All clients work on one group of keys for a tenth of a second, and then on the next. A group's turn comes again after about one
  * time to live. So the calls of a turn wait in one partition's queue, and meet entries that are alive, expired but not yet swept, or gone.
  */
-final class KeyGroups {
+public final class KeyGroups {
 
     /** The shipped partition count, which the torture's grid has. */
-    static final int PARTITIONS = 271;
+    public static final int PARTITIONS = 271;
 
     private static final long TURN_NANOS = 100_000_000L;
 

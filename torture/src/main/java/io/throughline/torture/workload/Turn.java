@@ -1,8 +1,8 @@
 package io.throughline.torture.workload;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -85,6 +85,27 @@ enum Turn {
         }
     },
 
+    /** A put that the table's constraint refuses, and a get that must not see it. */
+    INVALID {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(key, new Action.Put(Action.Put.INVALID + fresh.get()));
+            hands.perform(key, new Action.Get(null));
+        }
+    },
+
+    READ {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(key, new Action.Get(null));
+        }
+    },
+    WRITE {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(key, random.nextInt(100) < 80 ? new Action.Put(fresh.get()) : new Action.Remove());
+        }
+    },
     BULK {
         @Override
         void take(Hands hands, String group, Random random, Supplier<String> fresh) {
@@ -108,6 +129,25 @@ enum Turn {
         void take(Hands hands, String group, Random random, Supplier<String> fresh) {
             hands.perform(CallMix.ROUTED.draw(group, random, fresh));
         }
+    },
+
+    /** Gets, removes, and writes with or without a time to live. */
+    TIMED {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(TimedKeys.singleCall(key, random, fresh));
+        }
+    },
+
+    /** The same, and now and then a read of the whole map. */
+    TIMED_OR_WHOLE_MAP {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(
+                    random.nextInt(100) < 5
+                            ? TimedKeys.wholeMapCall(key, random)
+                            : TimedKeys.singleCall(key, random, fresh));
+        }
     };
 
     /** @param fresh gives a value that no other write has, so that a read tells which write it saw */
@@ -118,7 +158,7 @@ enum Turn {
 
     private static Optional<Seen> read(Hands hands, String key) {
         Operation read = hands.perform(key, new Action.Get(null));
-        return read.outcome() == Outcome.OK && read.action() instanceof Action.Get got
+        return read.outcome() == AnswerKind.OK && read.action() instanceof Action.Get got
                 ? Optional.of(new Seen(got.seen()))
                 : Optional.empty();
     }

@@ -1,7 +1,10 @@
 package io.throughline.torture.workload;
 
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Request;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +29,18 @@ public enum Workload {
     SUM("sum", Circle.CACHE, Turn.SUM),
     LOCKED("locked", Circle.CACHE, Turn.LOCKED),
     /** {@code StringPartitioningStrategy} chooses the partition by what follows the {@code @} in these keys. */
-    ROUTED("routed", Circle.STRATEGY, Turn.ROUTED);
+    ROUTED("routed", Circle.STRATEGY, Turn.ROUTED),
+    CACHE_TIMED("timed", Circle.CACHE, Turn.TIMED_OR_WHOLE_MAP, MapName.TIMED),
+    SHARD_TIMED("timed-direct", Circle.SHARD, Turn.TIMED, MapName.TIMED),
+    CACHE_TABLE("table", Circle.CACHE, Turn.REGISTER, MapName.ORDERS),
+    SHARD_TABLE("table-direct", Circle.SHARD, Turn.REGISTER, MapName.ORDERS),
+    SHARED_TABLE("table-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.ORDERS),
+    TABLE_ONCE("table-once", Circle.ALL, Turn.ONCE, MapName.ORDERS),
+    TABLE_CLAIM("table-claim", Circle.CACHE, Turn.CLAIM, MapName.ORDERS),
+    TABLE_BULK("table-bulk", Circle.CACHE, Turn.BULK, MapName.ORDERS),
+    /** These keys are read often and written rarely, because only an entry that outlasts its time to live can show a missed change. */
+    SQL("sql", Circle.SQL, Turn.READ),
+    TABLE_SQL("table-sql", Circle.SQL, Turn.READ, MapName.ORDERS);
 
     /** Keys of a kind at a time. */
     public static final int SLOTS = 8;
@@ -40,17 +54,27 @@ public enum Workload {
 
     private static final int LAST_CLAIMED_SECONDS = 15;
 
+    /** One in so many turns on the user's table is a put that violates its constraint. */
+    private static final int INVALID_EVERY = 20;
+
+    /** One in so many turns of a plain client on the SQL client's keys is a write, so that some kept entries come from puts. */
+    private static final int WRITE_EVERY = 300;
+
+    private static final long SQL_GENERATION_NANOS = 60_000_000_000L;
+
     private enum Circle {
         CACHE,
         SHARD,
         STRATEGY,
+        SQL,
         ALL;
 
         boolean takes(ClientKind kind) {
             return switch (kind) {
-                case PLAIN, EMBEDDED -> this == CACHE || this == ALL;
-                case RESILIENT, PYTHON -> this == SHARD || this == ALL;
+                case PLAIN, EMBEDDED -> this == CACHE || this == ALL || this == SQL;
+                case RESILIENT, PYTHON -> this == SHARD || this == ALL || this == SQL;
                 case STRATEGY -> this == STRATEGY;
+                case SQL -> this == SQL;
             };
         }
     }
@@ -58,11 +82,17 @@ public enum Workload {
     private final String prefix;
     private final Circle circle;
     private final Turn turn;
+    private final MapName map;
 
     Workload(String prefix, Circle circle, Turn turn) {
+        this(prefix, circle, turn, MapName.KV);
+    }
+
+    Workload(String prefix, Circle circle, Turn turn, MapName map) {
         this.prefix = prefix;
         this.circle = circle;
         this.turn = turn;
+        this.map = map;
     }
 
     /**
@@ -77,6 +107,14 @@ public enum Workload {
                         + Stream.of(values()).map(workload -> workload.prefix).toList()));
     }
 
+    /** Returns the workload that has made up this key's name. */
+    public static Workload ofKey(String name) {
+        return Stream.of(values())
+                .filter(workload -> name.startsWith(workload.prefix))
+                .max(Comparator.comparingInt(workload -> workload.prefix.length()))
+                .orElseThrow(() -> new IllegalArgumentException("no workload has the key '" + name + "'"));
+    }
+
     /** In which this kind of client takes part. */
     public static List<Workload> of(ClientKind kind) {
         return Stream.of(values())
@@ -84,9 +122,17 @@ public enum Workload {
                 .toList();
     }
 
+    String prefix() {
+        return prefix;
+    }
+
+    public MapName map() {
+        return map;
+    }
+
     /** Whether a turn works on a {@linkplain KeyGroups group of keys} that all threads of a client share. */
     public boolean isGrouped() {
-        return this == BULK || this == SUM || this == LOCKED;
+        return turn == Turn.BULK || turn == Turn.SUM || turn == Turn.LOCKED;
     }
 
     /**
@@ -97,16 +143,23 @@ public enum Workload {
      * @param ttl the map's time to live
      */
     public String key(int slot, long now, Duration ttl, Random random, Supplier<String> fresh) {
-        if (this == ONCE) {
+        if (turn == Turn.ONCE) {
             return prefix + "-" + fresh.get();
+        }
+        if (circle == Circle.SQL) {
+            // The slots change their keys at different times, so that a fault always meets some old entries.
+            return prefix + "-" + (now + slot * SQL_GENERATION_NANOS / SLOTS) / SQL_GENERATION_NANOS + "-" + slot;
         }
         if (this == ROUTED) {
             return lasting(slot, now).replaceFirst("-", "@");
         }
+        if (this == CACHE_TIMED || this == SHARD_TIMED) {
+            return TimedKeys.key(prefix, slot, now, random);
+        }
         if (isGrouped()) {
             return lasting(KeyGroups.at(now, ttl), now);
         }
-        return this == CLAIM ? claimed(slot, now, random) : lasting(slot, now);
+        return turn == Turn.CLAIM ? claimed(slot, now, random) : lasting(slot, now);
     }
 
     /**
@@ -127,7 +180,17 @@ public enum Workload {
         return prefix + "-" + Math.max(0, now - age) / CLAIMS_NANOS + "-" + slot;
     }
 
-    public void turn(Hands hands, String key, Random random, Supplier<String> fresh) {
-        turn.take(hands, key, random, fresh);
+    public void turn(ClientKind kind, Hands hands, String key, Random random, Supplier<String> fresh) {
+        Hands onMap = request -> hands.perform(new Request(map, request.call(), request.actions()));
+        nextTurn(kind, random).take(onMap, key, random, fresh);
+    }
+
+    private Turn nextTurn(ClientKind kind, Random random) {
+        if (circle == Circle.SQL) {
+            boolean writes = kind == ClientKind.SQL || (Circle.CACHE.takes(kind) && random.nextInt(WRITE_EVERY) == 0);
+            return writes ? Turn.WRITE : turn;
+        }
+        boolean invalid = map == MapName.ORDERS && !isGrouped() && random.nextInt(INVALID_EVERY) == 0;
+        return invalid ? Turn.INVALID : turn;
     }
 }

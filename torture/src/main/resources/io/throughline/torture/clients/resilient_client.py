@@ -1,22 +1,111 @@
 """The resilient map in Python under torture: does what it reads, a JSON object a line, and tells the outcome.
 
-    python resilient_client.py throughline.yaml MAP ORIGIN ADDRESS...
+    python resilient_client.py throughline.yaml ORIGIN VALUES ADDRESS...
+
+Keys and values are made from their texts as in KeyTexts.java and ValueTexts.java. VALUES is a constant of the latter.
+The values of the map "orders" are those of OrderRows.java.
 """
 
 import json
 import sys
 import threading
 import time
+import uuid
 from concurrent.futures import ThreadPoolExecutor
+
+from hazelcast.config import IntType
+from hazelcast.core import HazelcastJsonValue
+from hazelcast.serialization.api import CompactSerializer
 
 import throughline
 
 THREADS = 16
+NUMBERS_PER_SCHEMA = 50
+SCHEMAS = 64
+
+
+class Compact:
+    def __init__(self, text):
+        self.text = text
+
+    def __eq__(self, other):
+        return type(self) is type(other) and self.text == other.text
+
+    def __hash__(self):
+        return hash(self.text)
+
+
+class TextSerializer(CompactSerializer):
+    """Makes up a class for a Compact type whose only field is a text."""
+
+    def __init__(self, type_name):
+        self._type_name = type_name
+        self._class = type(type_name, (Compact,), {})
+
+    def read(self, reader):
+        return self._class(reader.read_string("text"))
+
+    def write(self, writer, obj):
+        writer.write_string("text", obj.text)
+
+    def get_type_name(self):
+        return self._type_name
+
+    def get_class(self):
+        return self._class
+
+
+KEY_SERIALIZER = TextSerializer("torture.Key")
+VALUE_SERIALIZERS = [TextSerializer(f"torture.Value{number}") for number in range(SCHEMAS)]
+KEY_TYPES = {"long": int, "integer": int, "uuid": uuid.UUID, "compact": KEY_SERIALIZER.get_class()}
+
+
+def key_of(text):
+    kind, colon, content = text.partition(":")
+    return KEY_TYPES[kind](content) if colon else text
+
+
+def string_or_compact(text):
+    number = int(text.rpartition("-")[2])
+    return text if number % 2 == 0 else VALUE_SERIALIZERS[number // NUMBERS_PER_SCHEMA % SCHEMAS].get_class()(text)
+
+
+VALUES = {
+    "TEXT": str,
+    "JSON": lambda text: HazelcastJsonValue(json.dumps(text)),
+    "BINARY": str.encode,
+    "ANY_WITHOUT_JAVA": string_or_compact,
+}
+
+
+def order_put(text):
+    return HazelcastJsonValue(f'{{"note": "{text}", "amount": {text.rpartition("-")[2]}.005, "due": "2030-01-31"}}')
+
+
+def order_row(key, text):
+    return HazelcastJsonValue(
+        f'{{"id":{key},"note":"{text}","amount":{text.rpartition("-")[2]}.01,"due":"2030-01-31",'
+        f'"status":"new","label":"{text.upper()}"}}'
+    )
+
+
+def order_text(key, row):
+    text = str(row.loads().get("note"))
+    return text if row.to_string() == order_row(key, text).to_string() else row.to_string()
+
+
+def text_of(key, value):
+    if isinstance(value, HazelcastJsonValue):
+        return order_text(key, value) if value.to_string().startswith("{") else value.loads()
+    if isinstance(value, bytes | bytearray):
+        return value.decode("latin-1")
+    return value.text if isinstance(value, Compact) else value
 
 
 class Calls:
-    def __init__(self, kv, origin):
-        self._kv = kv
+    def __init__(self, maps, origin, value_of):
+        self._maps = maps
+        self._value_of = value_of
         self._origin = origin
 
     def _now(self):
@@ -27,30 +116,34 @@ class Calls:
         [(key, action)] = request["actions"].items()
         answer = {"id": request["id"], "actions": {key: action}, "direct": True, "error": "", "invoked": self._now()}
         try:
-            found = self._call(key, action)
+            found = self._call(request["map"], key_of(key), action)
             answer.update(completed=self._now(), outcome="ok", direct=found.pop("direct"))
             action.update(found)
         except throughline.RefusedError as refused:
-            answer.update(completed=self._now(), outcome="refused", error=str(refused))
+            answer.update(completed=self._now(), outcome="refused", error=f"REFUSED {refused.code}: {refused.story}")
         except Exception as failed:  # whatever else is told may come after the write
             answer.update(completed=self._now(), outcome="unknown", error=f"{type(failed).__name__}: {failed}")
         return answer
 
-    def _call(self, key, action):
+    def _call(self, map_name, key, action):
+        kv = self._maps[map_name]
+        value_of = order_put if map_name == "ORDERS" else self._value_of
         deed = action["do"]
+        ttl = action.get("ttlMillis", 0) / 1000 or None
         if deed == "get":
-            reading = self._kv.get(key)
-            return {"seen": reading.value, "direct": is_direct(reading.served_by)}
+            reading = kv.get(key)
+            return {"seen": text_of(key, reading.value), "direct": is_direct(reading.served_by)}
         if deed == "put":
-            return {"direct": is_direct(self._kv.put(key, action["value"]))}
+            return {"direct": is_direct(kv.put(key, value_of(action["value"]), ttl=ttl))}
         if deed == "remove":
-            return {"direct": is_direct(self._kv.remove(key))}
+            return {"direct": is_direct(kv.remove(key))}
         if deed == "replace":
             expected = action["expected"]
             if expected is None:
-                decision = self._kv.put_if_absent(key, action["value"])
+                decision = kv.put_if_absent(key, value_of(action["value"]), ttl=ttl)
             else:
-                decision = self._kv.replace(key, expected, action["value"])
+                stored = order_row(key, expected) if map_name == "ORDERS" else value_of(expected)
+                decision = kv.replace(key, stored, value_of(action["value"]))
             return {"replaced": decision.applied, "direct": is_direct(decision.served_by)}
         raise ValueError(f"the resilient map can't do {deed}")
 
@@ -60,9 +153,15 @@ def is_direct(served_by):
 
 
 def main():
-    settings, name, origin, *addresses = sys.argv[1:]
-    grid = throughline.connect(settings, addresses, cluster_connect_timeout=-1)
-    calls = Calls(grid.map(name), int(origin))
+    settings, origin, values, *addresses = sys.argv[1:]
+    grid = throughline.connect(
+        settings,
+        addresses,
+        cluster_connect_timeout=-1,
+        default_int_type=IntType.LONG,
+        compact_serializers=[KEY_SERIALIZER, *VALUE_SERIALIZERS],
+    )
+    calls = Calls({name.upper(): grid.map(name) for name in ("kv", "timed", "orders")}, int(origin), VALUES[values])
     one_line_at_a_time = threading.Lock()
 
     def answer(request):

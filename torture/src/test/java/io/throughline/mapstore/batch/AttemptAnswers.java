@@ -5,10 +5,10 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +42,12 @@ public final class AttemptAnswers {
     private static PendingWrite write(@Nullable Attempt attempt) {
         return new PendingWrite(
                 new RowWrite(
-                        new RowOperation(Verb.PUT, "kv", "k", 0, "shard-1"),
-                        MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100)),
+                        RowAddress.of(
+                                Verb.PUT,
+                                Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100)),
+                                "k",
+                                0,
+                                "shard-1"),
                         null,
                         attempt),
                 Duration.ofSeconds(1));

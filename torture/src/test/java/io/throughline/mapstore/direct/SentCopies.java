@@ -3,12 +3,12 @@ package io.throughline.mapstore.direct;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.statement.DirectReply;
-import io.throughline.mapstore.statement.DirectWrite;
-import io.throughline.mapstore.statement.DirectWrite.Kind;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 
 /**
@@ -33,8 +33,7 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
 
     private static final DirectWrite ANY_PUT = new DirectWrite(
             Kind.PUT,
-            new RowOperation(Verb.PUT, "kv", "k", 0, "shard-1"),
-            MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100)),
+            RowAddress.of(Verb.PUT, Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100)), "k", 0, "shard-1"),
             null,
             null,
             2);
@@ -88,7 +87,7 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
             case OVERTAKEN -> Said.OVERTAKEN;
             case CHANGED -> Said.TRY_AGAIN;
             case FORGOTTEN -> Said.FORGOTTEN;
-            case CONDITION_FAILED, AHEAD, NOT_REPLICATED ->
+            case CONDITION_FAILED, AHEAD, NOT_REPLICATED, ALTERED ->
                 throw new IllegalStateException("the model has no " + verdict);
         };
     }

@@ -2,6 +2,7 @@ package io.throughline.torture.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 final class AgainstBruteForceTest {
 
     private static final int SEEDS = Integer.getInteger("throughline.torture.histories", 20_000);
+    private static final long SCALE = 20_000_000;
 
     @Test
     void histories_of_plain_clients_are_judged_as_by_trying_every_order() {
@@ -74,6 +76,37 @@ final class AgainstBruteForceTest {
                         .isTrue();
             }
         }
+    }
+
+    @Test
+    void steps_with_times_to_live_are_ordered_as_by_trying_every_order() {
+        int withEndedValues = 0;
+        for (long seed = 0; seed < SEEDS; seed++) {
+            List<Operation> history =
+                    mixed(seed).stream().map(AgainstBruteForceTest::timed).toList();
+            List<Step> steps = steps(Obligations.of(history, circumstances(seed).staleness(8 * SCALE)));
+
+            assertThat(new Search(steps, 100_000).run().verdict())
+                    .as("seed %d: %s", seed, steps)
+                    .isEqualTo(BruteForce.orders(steps) ? Verdict.GOOD : Verdict.VIOLATED);
+            withEndedValues += steps.stream().anyMatch(step -> step.effect() instanceof Effect.ReadsOneOf) ? 1 : 0;
+        }
+        assertThat(withEndedValues).isGreaterThan(SEEDS / 20);
+    }
+
+    /** Stretches the operation, and gives a put a time to live of about one operation. */
+    private static Operation timed(Operation operation) {
+        Action action =
+                operation.action() instanceof Action.Put put ? new Action.Put(put.value(), 200) : operation.action();
+        return new Operation(
+                operation.id(),
+                operation.client(),
+                operation.kind(),
+                operation.key(),
+                action,
+                operation.invoked() * SCALE,
+                operation.completed() * SCALE,
+                operation.outcome());
     }
 
     private static List<Operation> mixed(long seed) {

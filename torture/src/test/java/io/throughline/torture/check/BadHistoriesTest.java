@@ -24,6 +24,27 @@ final class BadHistoriesTest {
     }
 
     @Test
+    void a_write_by_sql_is_unseen_for_longer_than_the_time_to_live() {
+        Finding found = bad(Kind.STALE_READ, """
+                p1 put a      0..10
+                s2 put b     20..30   direct
+                p1 get a   4000..4010
+                p1 get a   9000..9010
+                """);
+        assertThat(found.offender()).isEqualTo(3);
+    }
+
+    @Test
+    void a_put_that_violates_the_constraint_is_acknowledged_and_then_overwritten() {
+        Finding found = bad(Kind.INVALID_ACKNOWLEDGED, """
+                p1 put invalid-a   0..10
+                p1 put b          20..30
+                p2 get b          40..50
+                """);
+        assertThat(found.operations()).containsExactly(0);
+    }
+
+    @Test
     void two_readers_see_two_puts_in_different_orders() {
         bad(Kind.NOT_LINEARIZABLE, """
             p1 put a    0..100

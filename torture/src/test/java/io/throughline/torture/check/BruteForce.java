@@ -1,8 +1,8 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,19 +16,19 @@ final class BruteForce {
     /** Whether some order explains the operations of one key, all promised linearizability. */
     static boolean explains(List<Operation> history) {
         List<Operation> some = history.stream()
-                .filter(operation -> operation.outcome() != Outcome.REFUSED)
+                .filter(operation -> operation.outcome() != AnswerKind.REFUSED)
                 .toList();
         return explains(new ArrayList<>(some), null, Long.MIN_VALUE);
     }
 
     private static boolean explains(List<Operation> rest, @Nullable String value, long now) {
-        if (rest.stream().allMatch(operation -> operation.outcome() == Outcome.UNKNOWN)) {
+        if (rest.stream().allMatch(operation -> operation.outcome() == AnswerKind.UNKNOWN)) {
             return true;
         }
         for (int i = 0; i < rest.size(); i++) {
             Operation next = rest.get(i);
             long moment = Math.max(now, next.invoked());
-            boolean inTime = next.outcome() == Outcome.UNKNOWN || moment <= next.completed();
+            boolean inTime = next.outcome() == AnswerKind.UNKNOWN || moment <= next.completed();
             if (inTime && fits(next, value)) {
                 List<Operation> others = new ArrayList<>(rest);
                 others.remove(i);
@@ -41,7 +41,7 @@ final class BruteForce {
     }
 
     private static boolean fits(Operation operation, @Nullable String value) {
-        boolean unknown = operation.outcome() == Outcome.UNKNOWN;
+        boolean unknown = operation.outcome() == AnswerKind.UNKNOWN;
         if (operation.action() instanceof Action.Get get) {
             return unknown || Objects.equals(value, get.seen());
         }

@@ -3,9 +3,9 @@ package io.throughline.torture.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class LargeHistoriesTest {
                 new Action.Get("v1000"),
                 earlier.invoked(),
                 earlier.completed(),
-                Outcome.OK);
+                AnswerKind.OK);
         history.add(torn);
         inTime(() -> {
             CheckResult result = checked(history);

@@ -1,9 +1,9 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -45,9 +45,9 @@ final class RandomHistory {
         operations.add(new Operation(id, client, kind, "k", action(numbers), invoked, completed, outcome()));
     }
 
-    private Outcome outcome() {
+    private AnswerKind outcome() {
         int drawn = random.nextInt(10);
-        return drawn == 0 ? Outcome.REFUSED : drawn < 3 ? Outcome.UNKNOWN : Outcome.OK;
+        return drawn == 0 ? AnswerKind.REFUSED : drawn < 3 ? AnswerKind.UNKNOWN : AnswerKind.OK;
     }
 
     private Action action(boolean numbers) {

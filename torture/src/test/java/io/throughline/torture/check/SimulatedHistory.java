@@ -1,9 +1,9 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +58,7 @@ final class SimulatedHistory {
 
     private Operation operation(int id, Plan plan) {
         ClientKind kind = plan.client() % 2 == 0 ? ClientKind.PLAIN : ClientKind.RESILIENT;
-        Outcome outcome = plan.answered() ? Outcome.OK : Outcome.UNKNOWN;
+        AnswerKind outcome = plan.answered() ? AnswerKind.OK : AnswerKind.UNKNOWN;
         return new Operation(
                 id, plan.client(), kind, "k", action(plan, kind), plan.invoked(), plan.completed(), outcome);
     }

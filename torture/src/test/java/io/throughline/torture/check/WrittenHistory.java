@@ -1,10 +1,10 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * p1 put a           0..10          plain client 1 put "a" between 0 and 10 ms
  * r2 put b           5..20 unknown  a resilient client's, without an answer; or: refused
  * r2 put c          30..40 direct   it fell back
+ * s4 put d          50..60 direct   the SQL client wrote it
  * p1 get a           5..6           read "a"; a dash is an absent entry
  * p1 replace a b yes 7..8           replaced a by b; or: no
  * e3 inc 4           7..9 moved     an embedded member's increment that answered 4, while the partition moved
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * p1 removeAll      14..15          removed it if it was in memory
  * p1 passed c       16..17          executeOnEntries was to write c, and had no result for the key
  * p1 backup b       18..19          a backup held b
+ * p1 put d 500      20..21          with a time to live of 500 ms; a replace takes one too
+ * p1 list d         22..23          entrySet returned d for the key
+ * p1 size 1         24..25          size returned 1
  * </pre>
  *
  * Ids count from 0. The time to live is 5,000 ms.
@@ -39,7 +43,7 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
     static final String KEY = "k";
 
     private static final Pattern LINE =
-            Pattern.compile("([prey])(\\d+)\\s+(\\w+)\\s*(.*?)\\s+(\\d+)\\.\\.(\\d+)\\s*([a-z ]*)");
+            Pattern.compile("([preys])(\\d+)\\s+(\\w+)\\s*(.*?)\\s+(\\d+)\\.\\.(\\d+)\\s*([a-z ]*)");
 
     static WrittenHistory of(String text) {
         List<Operation> operations = new ArrayList<>();
@@ -77,13 +81,14 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
     }
 
     private static Operation operation(int id, Matcher matched, Set<String> flags) {
-        Outcome outcome =
-                flags.contains("unknown") ? Outcome.UNKNOWN : flags.contains("refused") ? Outcome.REFUSED : Outcome.OK;
+        AnswerKind outcome = flags.contains("unknown")
+                ? AnswerKind.UNKNOWN
+                : flags.contains("refused") ? AnswerKind.REFUSED : AnswerKind.OK;
         return new Operation(
                 id,
                 Integer.parseInt(matched.group(2)),
                 kind(matched.group(1)),
-                matched.group(3).equals("backup") ? Call.READ_BACKUP : Call.SINGLE,
+                call(matched.group(3)),
                 KEY,
                 action(matched.group(3), matched.group(4).split(" +")),
                 Long.parseLong(matched.group(5)) * 1_000_000,
@@ -91,27 +96,43 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
                 outcome);
     }
 
+    private static Call call(String name) {
+        return switch (name) {
+            case "backup" -> Call.READ_BACKUP;
+            case "list" -> Call.ENTRY_SET;
+            case "size" -> Call.SIZE;
+            default -> Call.SINGLE;
+        };
+    }
+
     private static ClientKind kind(String letter) {
         return switch (letter) {
             case "p" -> ClientKind.PLAIN;
             case "r" -> ClientKind.RESILIENT;
             case "e" -> ClientKind.EMBEDDED;
+            case "s" -> ClientKind.SQL;
             default -> ClientKind.PYTHON;
         };
     }
 
     private static Action action(String name, String[] words) {
         return switch (name) {
-            case "get", "backup" -> new Action.Get(value(words[0]));
-            case "put" -> new Action.Put(words[0]);
+            case "get", "backup", "list" -> new Action.Get(value(words[0]));
+            case "put" -> new Action.Put(words[0], ttl(words, 1));
+            case "size" -> new Action.Count(Integer.parseInt(words[0]));
             case "remove" -> new Action.Remove();
             case "swap" -> new Action.Swap(value(words[0]), words[1]);
             case "removeAll" -> new Action.Unreported(new Action.Remove());
             case "passed" -> new Action.Unreported(new Action.Swap(null, words[0]));
             case "inc" -> new Action.Increment(Long.parseLong(words[0]));
-            case "replace" -> new Action.ReplaceIfSame(value(words[0]), words[1], words[2].equals("yes"));
+            case "replace" ->
+                new Action.ReplaceIfSame(value(words[0]), words[1], words[2].equals("yes"), ttl(words, 3));
             default -> throw new IllegalArgumentException(name);
         };
+    }
+
+    private static long ttl(String[] words, int index) {
+        return index < words.length ? Long.parseLong(words[index]) : Action.PERMANENT;
     }
 
     private static @Nullable String value(String word) {

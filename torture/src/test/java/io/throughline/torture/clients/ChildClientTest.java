@@ -3,8 +3,8 @@ package io.throughline.torture.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
-import io.throughline.torture.history.Outcome;
 import io.throughline.torture.history.Request;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ final class ChildClientTest {
 
             Answer answer = client.perform(Request.single("k", new Action.Get(null)));
 
-            assertThat(answer).isEqualTo(new Answer(Map.of("k", new Action.Get("v")), 10, 20, Outcome.OK, true, ""));
+            assertThat(answer).isEqualTo(new Answer(Map.of("k", new Action.Get("v")), 10, 20, AnswerKind.OK, true, ""));
         }
     }
 
@@ -40,11 +40,11 @@ final class ChildClientTest {
 
             Answer answer = client.perform(Request.single("k", new Action.Put("v")));
 
-            assertThat(answer.outcome()).isEqualTo(Outcome.UNKNOWN);
+            assertThat(answer.outcome()).isEqualTo(AnswerKind.UNKNOWN);
             assertThat(answer.invoked()).isGreaterThanOrEqualTo(before);
             assertThat(answer.completed()).isGreaterThanOrEqualTo(answer.invoked());
             assertThat(client.perform(Request.single("k", new Action.Get(null))).outcome())
-                    .isEqualTo(Outcome.UNKNOWN);
+                    .isEqualTo(AnswerKind.UNKNOWN);
         }
     }
 

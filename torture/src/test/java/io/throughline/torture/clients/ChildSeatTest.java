@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
-import io.throughline.torture.history.Outcome;
 import io.throughline.torture.history.Request;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class ChildSeatTest {
             assertThat(first.number()).isEqualTo(1);
 
             assertThat(first.perform(Request.single("k", new Action.Get(null))).outcome())
-                    .isEqualTo(Outcome.UNKNOWN);
+                    .isEqualTo(AnswerKind.UNKNOWN);
 
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> seat.holder().map(TortureClient::number).equals(Optional.of(2)));

@@ -3,8 +3,9 @@ package io.throughline.torture.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
-import io.throughline.torture.history.Outcome;
+import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Request;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,9 +15,9 @@ final class WireTest {
     private static final Map<String, Action> ACTIONS = Map.of(
             "absent", new Action.Get(null),
             "get", new Action.Get("seen"),
-            "put", new Action.Put("a \"b\" \n ü"),
+            "put", new Action.Put("a \"b\" \n ü", 400),
             "remove", new Action.Remove(),
-            "create", new Action.ReplaceIfSame(null, "v", false),
+            "create", new Action.ReplaceIfSame(null, "v", false, 7_000),
             "replace", new Action.ReplaceIfSame("e", "v", true),
             "increment", new Action.Increment(17),
             "swap", new Action.Swap("seen", "v"),
@@ -25,21 +26,21 @@ final class WireTest {
 
     @Test
     void what_is_asked_arrives_as_it_was() {
-        Wire.Question question = new Wire.Question(7, new Request(Call.EXECUTE_ON_KEYS, ACTIONS));
+        Wire.Question question = new Wire.Question(7, new Request(MapName.TIMED, Call.EXECUTE_ON_KEYS, ACTIONS));
         assertThat(Wire.question(Wire.question(question))).isEqualTo(question);
     }
 
     @Test
     void what_is_answered_arrives_as_it_was() {
         Wire.Response response =
-                new Wire.Response(9, new Answer(ACTIONS, 5_000_000_000L, 6_000_000_001L, Outcome.OK, true, ""));
+                new Wire.Response(9, new Answer(ACTIONS, 5_000_000_000L, 6_000_000_001L, AnswerKind.OK, true, ""));
         assertThat(Wire.response(Wire.response(response))).isEqualTo(response);
     }
 
     @Test
     void an_outcome_that_is_not_ok_keeps_its_error() {
         Wire.Response response =
-                new Wire.Response(9, new Answer(ACTIONS, 1, 2, Outcome.UNKNOWN, false, "UNKNOWN X: why"));
+                new Wire.Response(9, new Answer(ACTIONS, 1, 2, AnswerKind.UNKNOWN, false, "UNKNOWN X: why"));
         assertThat(Wire.response(Wire.response(response))).isEqualTo(response);
     }
 }

@@ -5,10 +5,10 @@ import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.schema.SchemaMigration;
-import io.throughline.mapstore.statement.MapTable;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import java.util.UUID;
 /** A real shard with rows as the model describes them. */
 final class AgreementShard implements AutoCloseable {
 
-    static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100));
+    static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 100));
     static final WriterStamp STAMP = new WriterStamp(new UUID(1, 2), 0);
 
     private static final String NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";
@@ -56,8 +56,8 @@ final class AgreementShard implements AutoCloseable {
         SchemaMigration.migrate(new GridConfigReader().read(yaml));
     }
 
-    static RowOperation operation(Verb verb, String key) {
-        return new RowOperation(verb, "kv", key, 0, "shard-1");
+    static RowAddress row(String key) {
+        return RowAddress.of(Verb.PUT, KV, key, 0, "shard-1");
     }
 
     Connection connection() {

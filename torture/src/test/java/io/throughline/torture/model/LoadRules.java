@@ -49,7 +49,7 @@ final class LoadRules implements Rules {
 
     /** Whether the member's right to fill its cache holds, by the product's own look at the reply. */
     private static boolean valid(Member member, Writer writer) {
-        return new LoadStatement.Reply(new WriterRow(writer.epoch(), writer.fenced()), Map.of(), Map.of())
+        return new LoadStatement.Reply(new WriterRow(writer.epoch(), writer.fenced()), Map.of(), Map.of(), Map.of())
                 .valid(new WriterStamp(MEMBER, member.epoch()));
     }
 

@@ -70,7 +70,7 @@ class ModelTest {
 
     private static Found search(String title, Scenario scenario, Set<Mechanism> missing) {
         long begun = System.nanoTime();
-        Found found = new Search(scenario, missing).run();
+        Found found = new Search<>(new Protocol(scenario, missing)).run();
         long millis = (System.nanoTime() - begun) / 1_000_000;
         System.out.printf(
                 "%n%s: %,d states, %d steps, %,d ms%n",

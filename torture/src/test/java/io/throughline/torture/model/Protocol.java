@@ -1,11 +1,10 @@
 package io.throughline.torture.model;
 
-import io.throughline.torture.model.Moves.Move;
 import java.util.List;
 import java.util.Set;
 
 /** All rules together: from a state, every one that can follow. */
-final class Protocol {
+final class Protocol implements Model<State> {
 
     private final Setting setting;
     private final List<Rules> rules;
@@ -27,20 +26,27 @@ final class Protocol {
                 new TimeRules(setting));
     }
 
-    State begin() {
+    @Override
+    public State begin() {
         return setting.begin();
     }
 
-    List<Move> next(State state) {
+    @Override
+    public List<Move<State>> next(State state) {
         return next(state, Moves.silent());
     }
 
-    /** As {@link #next}, in words. */
-    List<Move> told(State state) {
+    @Override
+    public List<Move<State>> told(State state) {
         return next(state, Moves.told());
     }
 
-    private List<Move> next(State state, Moves moves) {
+    @Override
+    public List<Property> broken(State state) {
+        return state.ledger().broken();
+    }
+
+    private List<Move<State>> next(State state, Moves moves) {
         rules.forEach(each -> each.next(state, moves));
         return moves.list();
     }

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
-import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.statement.BatchReply;
+import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.DirectStatement;
-import io.throughline.mapstore.statement.DirectWrite;
-import io.throughline.mapstore.statement.DirectWrite.Kind;
-import io.throughline.mapstore.statement.RowWrite;
 import io.throughline.mapstore.statement.WriteStatement;
+import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -77,7 +77,8 @@ class RowAgreementTest {
     }
 
     private BatchReply run(List<RowWrite> writes) throws SQLException {
-        BatchReply reply = WriteStatement.of(writes, true, SKEW).execute(shard.connection(), AgreementShard.STAMP);
+        BatchReply reply =
+                WriteStatement.of(writes, CommitGuard.STANDBYS, SKEW).execute(shard.connection(), AgreementShard.STAMP);
         assertThat(reply.applied()).isTrue();
         return reply;
     }
@@ -91,12 +92,12 @@ class RowAgreementTest {
             Attempt attempt = new Attempt(Math.abs(random.deadline(row)), random.id());
             RowRules.Attempted attempted = rules.attempt(row, attempt.id(), attempt.deadline(), now);
             expected.put(key, new Expected(attempted.row(), attempted.outcome()));
-            writes.add(new RowWrite(AgreementShard.operation(Verb.PUT, key), AgreementShard.KV, AFTER, attempt));
+            writes.add(new RowWrite(AgreementShard.row(key), AFTER, attempt));
         });
         BatchReply reply = run(writes);
         Map<String, Row> rows = shard.rows(now);
         for (RowWrite write : writes) {
-            String key = write.operation().key();
+            String key = write.address().key().text();
             assertThat(new Expected(found(rows, key), reply.outcomeOf(write)))
                     .as("%s, %s", given.get(key), write.attempt())
                     .isEqualTo(expected.get(key));
@@ -108,7 +109,7 @@ class RowAgreementTest {
     void plain_puts() throws SQLException {
         Map<String, Row> given = given(ROWS);
         run(given.keySet().stream()
-                .map(key -> new RowWrite(AgreementShard.operation(Verb.PUT, key), AgreementShard.KV, AFTER, null))
+                .map(key -> new RowWrite(AgreementShard.row(key), AFTER, null))
                 .toList());
         Map<String, Row> rows = shard.rows(now);
         given.forEach(
@@ -119,7 +120,7 @@ class RowAgreementTest {
     void plain_deletes() throws SQLException {
         Map<String, Row> given = given(ROWS);
         run(given.keySet().stream()
-                .map(key -> new RowWrite(AgreementShard.operation(Verb.REMOVE, key), AgreementShard.KV, null, null))
+                .map(key -> new RowWrite(AgreementShard.row(key), null, null))
                 .toList());
         Map<String, Row> rows = shard.rows(now);
         given.forEach(
@@ -129,7 +130,7 @@ class RowAgreementTest {
     @Test
     void direct_writes_and_removes() throws SQLException {
         Map<String, Row> given = given(DIRECT_ROWS);
-        DirectStatement statement = new DirectStatement(SKEW, true);
+        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS);
         Map<String, Row> expected = new HashMap<>();
         int taken = 0;
         for (Map.Entry<String, Row> entry : given.entrySet()) {
@@ -158,9 +159,8 @@ class RowAgreementTest {
     @Test
     void an_attempt_is_taken_again_before_its_deadline_when_four_others_were() throws SQLException {
         shard.holds(Map.of());
-        DirectStatement statement = new DirectStatement(SKEW, true);
-        RowWrite attempt = new RowWrite(
-                AgreementShard.operation(Verb.PUT, "key"), AgreementShard.KV, AFTER, new Attempt(now + 50_000, 2));
+        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS);
+        RowWrite attempt = new RowWrite(AgreementShard.row("key"), AFTER, new Attempt(now + 50_000, 2));
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.APPLIED);
         for (long id = 4; id <= 8; id += 2) {
             statement.write(shard.connection(), direct("key", false, id), now + id, false, Long.MAX_VALUE);
@@ -171,8 +171,7 @@ class RowAgreementTest {
     }
 
     private static DirectWrite direct(String key, boolean removes, long id) {
-        RowOperation operation = AgreementShard.operation(removes ? Verb.REMOVE : Verb.PUT, key);
-        return new DirectWrite(
-                removes ? Kind.REMOVE : Kind.PUT, operation, AgreementShard.KV, removes ? null : AFTER, null, id);
+        RowAddress row = AgreementShard.row(key);
+        return new DirectWrite(removes ? Kind.REMOVE : Kind.PUT, row, removes ? null : AFTER, null, id);
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a row takes: the twin of the SQL in {@code MapTable}, {@code DirectStatement} and {@code RowGuard}, which {@link
+ * What a row takes: the twin of the SQL in {@code EntriesBatches}, {@code EntriesDirectWrites} and {@code RowGuard}, which {@link
  * RowAgreementTest} holds it to.
  *
  * @param remembered how many operations a row remembers; 4 in the product

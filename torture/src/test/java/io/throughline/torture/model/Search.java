@@ -1,6 +1,6 @@
 package io.throughline.torture.model;
 
-import io.throughline.torture.model.Moves.Move;
+import io.throughline.torture.model.Model.Move;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,10 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 
 /** Breadth first through every state that can be reached, so that what is found has the shortest story. */
-final class Search {
+public final class Search<S> {
 
     /**
      * What was found.
@@ -20,32 +19,31 @@ final class Search {
      * @param story how a property was broken, a sentence a step; empty where none was
      * @param broken the property; empty where none was
      */
-    record Found(int states, List<String> story, List<Property> broken) {
+    public record Found(int states, List<String> story, List<Property> broken) {
 
-        boolean holds() {
+        public boolean holds() {
             return broken.isEmpty();
         }
     }
 
-    private final Protocol protocol;
-    private final Map<State, State> before = new HashMap<>();
-    private final Queue<State> open = new ArrayDeque<>();
+    private final Model<S> model;
+    private final Map<S, S> before = new HashMap<>();
+    private final Queue<S> open = new ArrayDeque<>();
 
-    Search(Scenario scenario, Set<Mechanism> missing) {
-        this.protocol = new Protocol(scenario, missing);
+    public Search(Model<S> model) {
+        this.model = model;
     }
 
-    Found run() {
-        State begin = protocol.begin();
+    public Found run() {
+        S begin = model.begin();
         before.put(begin, begin);
         open.add(begin);
-        for (State state = open.poll(); state != null; state = open.poll()) {
-            for (Move move : protocol.next(state)) {
-                State next = move.state();
+        for (S state = open.poll(); state != null; state = open.poll()) {
+            for (Move<S> move : model.next(state)) {
+                S next = move.state();
                 if (before.putIfAbsent(next, state) == null) {
-                    if (!next.ledger().broken().isEmpty()) {
-                        return new Found(
-                                before.size(), story(next), next.ledger().broken());
+                    if (!model.broken(next).isEmpty()) {
+                        return new Found(before.size(), story(next), model.broken(next));
                     }
                     open.add(next);
                 }
@@ -54,10 +52,10 @@ final class Search {
         return new Found(before.size(), List.of(), List.of());
     }
 
-    private List<String> story(State end) {
+    private List<String> story(S end) {
         List<String> story = new ArrayList<>();
-        State state = end;
-        for (State cause = cause(state); !cause.equals(state); cause = cause(state)) {
+        S state = end;
+        for (S cause = cause(state); !cause.equals(state); cause = cause(state)) {
             story.add(sentence(cause, state));
             state = cause;
         }
@@ -65,16 +63,16 @@ final class Search {
         return story;
     }
 
-    private State cause(State state) {
-        State cause = before.get(state);
+    private S cause(S state) {
+        S cause = before.get(state);
         if (cause == null) {
             throw new IllegalStateException("a state without a cause");
         }
         return cause;
     }
 
-    private String sentence(State cause, State effect) {
-        return protocol.told(cause).stream()
+    private String sentence(S cause, S effect) {
+        return model.told(cause).stream()
                 .filter(move -> move.state().equals(effect))
                 .map(Move::sentence)
                 .findFirst()

@@ -3,6 +3,7 @@ package io.throughline.torture.model;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.direct.SentCopies;
 import io.throughline.mapstore.statement.DirectReply;
+import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.torture.model.Client.Phase;
 import io.throughline.torture.model.Message.Batch;
 import io.throughline.torture.model.Message.Direct;
@@ -154,9 +155,9 @@ final class ShardRules implements Rules {
                 row.present() ? "there" : null,
                 rows.asIfFour(row.attempts()),
                 state.now(),
-                true,
-                true,
-                false);
+                Obstacle.NONE,
+                false,
+                true);
     }
 
     private State replied(State state, Operation operation, DirectReply reply) {

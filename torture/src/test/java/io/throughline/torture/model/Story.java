@@ -3,12 +3,12 @@ package io.throughline.torture.model;
 import io.throughline.torture.model.Search.Found;
 
 /** What a search has found, to be read. */
-final class Story {
+public final class Story {
 
     private Story() {}
 
     /** A line a step, and what is broken then. Empty where everything holds. */
-    static String of(Found found) {
+    public static String of(Found found) {
         StringBuilder text = new StringBuilder();
         int step = 0;
         for (String sentence : found.story()) {

@@ -4,10 +4,10 @@ import io.throughline.torture.check.Circumstances;
 import io.throughline.torture.check.HistoryChecker;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,13 @@ final class MadeUpRun {
                 List.of(new StoredValue("shard-2 primary", "p"), new StoredValue("shard-2 standby", "q")),
                 "lost",
                 List.of(new StoredValue("shard-1 primary", "first"), new StoredValue("shard-1 standby", "first")));
-        return TortureResult.of(7, run.history, faults(), new HistoryChecker(circumstances).check(run.history, stored));
+        return TortureResult.of(
+                7,
+                "integer",
+                "any",
+                run.history,
+                faults(),
+                new HistoryChecker(circumstances).check(run.history, stored));
     }
 
     private static List<Fault> faults() {
@@ -65,23 +71,30 @@ final class MadeUpRun {
         return faults().stream().anyMatch(fault -> fault.begun() <= at && at < fault.ended());
     }
 
-    private Outcome answer(boolean hurt) {
+    private AnswerKind answer(boolean hurt) {
         int drawn = random.nextInt(10);
-        return !hurt || drawn > 3 ? Outcome.OK : drawn == 0 ? Outcome.REFUSED : Outcome.UNKNOWN;
+        return !hurt || drawn > 3 ? AnswerKind.OK : drawn == 0 ? AnswerKind.REFUSED : AnswerKind.UNKNOWN;
     }
 
     private void violations() {
-        add(1, ClientKind.RESILIENT, "turned", new Action.Put("a"), 31 * SECOND, 20 * MILLIS, Outcome.OK);
-        add(0, ClientKind.PLAIN, "turned", new Action.Put("b"), 32 * SECOND, 900 * MILLIS, Outcome.UNKNOWN);
-        add(1, ClientKind.RESILIENT, "turned", new Action.Get("b"), 35 * SECOND, 3 * MILLIS, Outcome.OK);
-        add(1, ClientKind.RESILIENT, "turned", new Action.Put("c"), 35 * SECOND + 40 * MILLIS, 12 * MILLIS, Outcome.OK);
-        add(3, ClientKind.PYTHON, "turned", new Action.Get("c"), 36 * SECOND, 2 * MILLIS, Outcome.OK);
-        add(2, ClientKind.EMBEDDED, "turned", new Action.Get("b"), 41 * SECOND, 2 * MILLIS, Outcome.OK);
-        add(1, ClientKind.RESILIENT, "copies", new Action.Put("p"), 10 * SECOND, 4 * MILLIS, Outcome.OK);
-        add(0, ClientKind.PLAIN, "copies", new Action.Put("q"), 10 * SECOND, 4 * MILLIS, Outcome.OK);
-        add(1, ClientKind.RESILIENT, "lost", new Action.Put("first"), 50 * SECOND, 4 * MILLIS, Outcome.OK);
-        add(0, ClientKind.PLAIN, "lost", new Action.Put("second"), 51 * SECOND, 4 * MILLIS, Outcome.OK);
-        add(0, ClientKind.PLAIN, "list", new Action.Put("1"), 20 * SECOND, 4 * MILLIS, Outcome.OK);
+        add(1, ClientKind.RESILIENT, "turned", new Action.Put("a"), 31 * SECOND, 20 * MILLIS, AnswerKind.OK);
+        add(0, ClientKind.PLAIN, "turned", new Action.Put("b"), 32 * SECOND, 900 * MILLIS, AnswerKind.UNKNOWN);
+        add(1, ClientKind.RESILIENT, "turned", new Action.Get("b"), 35 * SECOND, 3 * MILLIS, AnswerKind.OK);
+        add(
+                1,
+                ClientKind.RESILIENT,
+                "turned",
+                new Action.Put("c"),
+                35 * SECOND + 40 * MILLIS,
+                12 * MILLIS,
+                AnswerKind.OK);
+        add(3, ClientKind.PYTHON, "turned", new Action.Get("c"), 36 * SECOND, 2 * MILLIS, AnswerKind.OK);
+        add(2, ClientKind.EMBEDDED, "turned", new Action.Get("b"), 41 * SECOND, 2 * MILLIS, AnswerKind.OK);
+        add(1, ClientKind.RESILIENT, "copies", new Action.Put("p"), 10 * SECOND, 4 * MILLIS, AnswerKind.OK);
+        add(0, ClientKind.PLAIN, "copies", new Action.Put("q"), 10 * SECOND, 4 * MILLIS, AnswerKind.OK);
+        add(1, ClientKind.RESILIENT, "lost", new Action.Put("first"), 50 * SECOND, 4 * MILLIS, AnswerKind.OK);
+        add(0, ClientKind.PLAIN, "lost", new Action.Put("second"), 51 * SECOND, 4 * MILLIS, AnswerKind.OK);
+        add(0, ClientKind.PLAIN, "list", new Action.Put("1"), 20 * SECOND, 4 * MILLIS, AnswerKind.OK);
         String longer = "1,10234,20977,31456,41002,50077,60301,70518";
         add(
                 0,
@@ -90,7 +103,7 @@ final class MadeUpRun {
                 new Action.ReplaceIfSame("1", longer, true),
                 20500 * MILLIS,
                 400 * MILLIS,
-                Outcome.OK);
+                AnswerKind.OK);
         add(
                 6,
                 ClientKind.EMBEDDED,
@@ -98,15 +111,16 @@ final class MadeUpRun {
                 new Action.ReplaceIfSame("1", longer + ",6", true),
                 20600 * MILLIS,
                 90 * MILLIS,
-                Outcome.OK);
-        add(2, ClientKind.EMBEDDED, "refused", new Action.Put("<b>&no"), 56 * SECOND, 4 * MILLIS, Outcome.REFUSED);
-        add(3, ClientKind.PYTHON, "refused", new Action.Get("<b>&no"), 57 * SECOND, 4 * MILLIS, Outcome.OK);
-        add(1, ClientKind.RESILIENT, "behind", new Action.Put("x"), 30 * SECOND, 4 * MILLIS, Outcome.OK);
-        add(1, ClientKind.RESILIENT, "behind", new Action.Put("y"), 31 * SECOND, 290 * MILLIS, Outcome.OK);
-        add(3, ClientKind.PYTHON, "behind", new Action.Get("x"), 33 * SECOND, 4 * MILLIS, Outcome.OK);
+                AnswerKind.OK);
+        add(2, ClientKind.EMBEDDED, "refused", new Action.Put("<b>&no"), 56 * SECOND, 4 * MILLIS, AnswerKind.REFUSED);
+        add(3, ClientKind.PYTHON, "refused", new Action.Get("<b>&no"), 57 * SECOND, 4 * MILLIS, AnswerKind.OK);
+        add(1, ClientKind.RESILIENT, "behind", new Action.Put("x"), 30 * SECOND, 4 * MILLIS, AnswerKind.OK);
+        add(1, ClientKind.RESILIENT, "behind", new Action.Put("y"), 31 * SECOND, 290 * MILLIS, AnswerKind.OK);
+        add(3, ClientKind.PYTHON, "behind", new Action.Get("x"), 33 * SECOND, 4 * MILLIS, AnswerKind.OK);
     }
 
-    private void add(int client, ClientKind kind, String key, Action action, long invoked, long took, Outcome outcome) {
+    private void add(
+            int client, ClientKind kind, String key, Action action, long invoked, long took, AnswerKind outcome) {
         history.add(new Operation(history.size(), client, kind, key, action, invoked, invoked + took, outcome));
     }
 }

@@ -1,6 +1,6 @@
 package io.throughline.torture.sabotage;
 
-/** Takes the place of Hazelcast's {@code ThreadUtil}, so that the store takes every write for one of a backup. */
+/** Takes the place of {@code HazelcastRuntime}, so that the store takes every write for one of a backup. */
 public final class EveryThread {
 
     private EveryThread() {}

@@ -21,14 +21,18 @@ enum Sabotage {
                     "WHERE batch.deadline BETWEEN %s AND %s + ? AND",
                             "WHERE (batch.deadline BETWEEN %s AND %s + ? OR true) AND",
                     "WHERE row.not_before < -excluded.not_before AND %s",
-                            "WHERE (row.not_before < -excluded.not_before AND %s OR true)")),
+                            "WHERE (row.not_before < -excluded.not_before AND %s OR true)",
+                    "WHERE batch.deadline BETWEEN %s AND %s AND %s",
+                            "WHERE (batch.deadline BETWEEN %s AND %s OR true) AND %s",
+                    "WHERE row.not_before < excluded.admitted[2] AND", "WHERE")),
 
     /** An operation that is sent again takes effect again. */
     IDEMPOTENT_RETRY(
             Run.of("stall-member,kill-member,kill-primary"),
             Map.of(
                     "(row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))", "true",
-                    "(row.attempts IS NULL OR given.id <> ALL (row.attempts))", "true")),
+                    "(row.attempts IS NULL OR given.id <> ALL (row.attempts))", "true",
+                    "(row.attempts IS NULL OR excluded.admitted[1] <> ALL (row.attempts))", "true")),
 
     /** A client reads from memory what it wrote past it. */
     OVERLAY(Run.of("lock-keys").with(4, "resilient", "mixed"), new EmptyMethod("io/throughline/client/Overlay", "has")),
@@ -38,7 +42,9 @@ enum Sabotage {
             Run.of("kill-ahead"),
             Map.of(
                     "current_setting('synchronous_commit') IN ('on', 'remote_apply')",
-                    "set_config('synchronous_commit', 'local', true) = 'local'")),
+                    "set_config('synchronous_commit', 'local', true) = 'local'",
+                    "sender.flush_lsn >= ?::pg_lsn",
+                    "?::pg_lsn IS NOT NULL")),
 
     /** Puts are acknowledged that are on no shard. */
     LOST_STORE(Run.of("kill-standby"), new EmptyMethod("io/throughline/mapstore/store/GridMapStore", "store")),
@@ -47,7 +53,7 @@ enum Sabotage {
     PROCESSOR_OVERWRITES_ROWS(
             Run.of("none").with(3, "java", "bulk"),
             List.of(),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/HeldValues", "inPlaceOf")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/HeldValues", "inPlaceOf")),
 
     /** A transaction takes its lock only when its turn has come, so other writers get past it. */
     TRANSACTION_LOCKS(
@@ -56,24 +62,35 @@ enum Sabotage {
                     OtherClass.uncorrected("tx/TxnLockAndGetOperation"),
                     OtherClass.uncorrected("tx/TxnSetOperation"),
                     OtherClass.uncorrected("tx/TxnDeleteOperation")),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/TransactionLocks", "arrived"),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/TransactionLocks", "ended")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/TransactionLocks", "arrived"),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/TransactionLocks", "ended")),
 
     /** A key that was sent to another partition than its own is acknowledged and not stored. */
     PARTITIONING_STRATEGY(
             Run.of("none").with(4, "strategy", "routed"),
             List.of(new OtherClass(
                     "io/throughline/mapstore/store/GridMapStore",
-                    "com/hazelcast/internal/util/ThreadUtil",
+                    "io/throughline/mapstore/hazelcast/access/HazelcastRuntime",
                     "io/throughline/torture/sabotage/EveryThread")),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/InputCheck", "checkKey")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/InputCheck", "checkKey")),
 
     /** Backups run an entry processor again, on what they hold or load themselves. */
     BACKUPS_LOAD(
             Run.of("none").with(3, "java", "sum"),
             List.of(OtherClass.uncorrected("operation/EntryOperation")),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/GridRecordStore", "loadRecordOrNull", true),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/GridRecordStore", "putBackupForEntryProcessor", true));
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/GridRecordStore", "loadRecordOrNull", true),
+            new EmptyMethod(
+                    "io/throughline/mapstore/hazelcast/correction/GridRecordStore",
+                    "putBackupForEntryProcessor",
+                    true)),
+
+    /** An expired row counts as an entry until it is purged. */
+    ROW_EXPIRY(Run.of("none").with(3, "java", "timed"), Map.of("expires_at > now())]]", "expires_at IS NOT NULL)]]")),
+
+    /** Whole-map calls leave out the rows of some partitions. */
+    SHORT_SCAN(
+            Run.of("none").with(3, "java", "timed"),
+            Map.of(")]]<< AND map = ?>>", ")]] AND partition > 50<< AND map = ?>>"));
 
     /** Makes the class {@code owner} use another class wherever it names {@code used}. All names are as in class files. */
     record OtherClass(String owner, String used, String other) {
@@ -81,7 +98,7 @@ enum Sabotage {
         /** Leaves an operation to Hazelcast's own steps: no operation is an instance of {@code Void}. */
         private static OtherClass uncorrected(String operation) {
             return new OtherClass(
-                    "io/throughline/mapstore/hazelcast/Corrections",
+                    "io/throughline/mapstore/hazelcast/correction/Corrections",
                     "com/hazelcast/map/impl/" + operation,
                     "java/lang/Void");
         }
@@ -123,6 +140,8 @@ enum Sabotage {
 
         private List<String> options() {
             List<String> options = new ArrayList<>(List.of("--faults=" + faults, "--clients=" + clients));
+            // The sabotages remove code that text keys and values pass through.
+            options.addAll(List.of("--key-format=text", "--value-format=text"));
             if (!keys.isEmpty()) {
                 options.add("--keys=" + keys);
             }

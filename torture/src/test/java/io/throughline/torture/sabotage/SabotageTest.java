@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +53,16 @@ final class SabotageTest {
     }
 
     private static List<byte[]> victims() {
-        Path statements = Path.of("io/throughline/mapstore/statement");
-        return Stream.of("MapTable", "DirectStatement", "WriterGuard", "WriteStatement", "RowGuard")
-                .map(name -> bytes(statements.resolve(name + ".class").toString()))
+        return Stream.of(
+                        "table/EntriesBatches",
+                        "table/EntriesDirectWrites",
+                        "table/EntriesLayout",
+                        "table/EntriesScans",
+                        "table/RowGuard",
+                        "table/UserStatements",
+                        "statement/WriterGuard",
+                        "statement/CommitGuard")
+                .map(name -> bytes("io/throughline/mapstore/" + name + ".class"))
                 .toList();
     }
 

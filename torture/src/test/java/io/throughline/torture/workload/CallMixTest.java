@@ -30,7 +30,7 @@ final class CallMixTest {
     void every_call_is_made() {
         assertThat(drawn(CallMix.BULK, CallMix.SUM, CallMix.LOCKED))
                 .extracting(Request::call)
-                .containsAll(EnumSet.complementOf(EnumSet.of(Call.READ_BACKUP)));
+                .containsAll(EnumSet.range(Call.SINGLE, Call.EVICT));
     }
 
     @Test

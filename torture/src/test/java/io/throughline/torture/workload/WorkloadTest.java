@@ -3,9 +3,9 @@ package io.throughline.torture.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.history.Outcome;
 import io.throughline.torture.history.Request;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,14 @@ final class WorkloadTest {
         public List<Operation> perform(Request request) {
             int id = operations.size();
             Operation operation = new Operation(
-                    id, 1, ClientKind.PLAIN, request.key(), done(request.action()), 2L * id, 2L * id + 1, Outcome.OK);
+                    id,
+                    1,
+                    ClientKind.PLAIN,
+                    request.key(),
+                    done(request.action()),
+                    2L * id,
+                    2L * id + 1,
+                    AnswerKind.OK);
             operations.add(operation);
             return List.of(operation);
         }
@@ -63,7 +70,7 @@ final class WorkloadTest {
         Random random = new Random(1);
         AtomicInteger fresh = new AtomicInteger();
         for (int turn = 0; turn < count; turn++) {
-            workload.turn(hands, KEY, random, () -> "v" + fresh.incrementAndGet());
+            workload.turn(ClientKind.PLAIN, hands, KEY, random, () -> "v" + fresh.incrementAndGet());
         }
         return hands;
     }
@@ -138,6 +145,13 @@ final class WorkloadTest {
         assertThat(early).contains(fresh);
         assertThat(between).doesNotContain(fresh);
         assertThat(late).contains(fresh);
+    }
+
+    @Test
+    void the_keys_of_the_sql_client_are_read_often_and_written_rarely_by_others() {
+        assertThat(turns(Workload.TABLE_SQL, 3_000).operations)
+                .filteredOn(operation -> !(operation.action() instanceof Action.Get))
+                .hasSizeBetween(1, 30);
     }
 
     @Test

@@ -9,8 +9,8 @@ import org.apache.ignite.Ignite;
 import org.apache.ignite.Ignition;
 
 /**
- * Apache Ignite. The load comes through a client node, as a thin client carried no more (docs/performance.md): 1,203, 1,761
- * and 2,452 puts/s at 64, 256 and 1,024 in flight against 1,388, 1,928 and 2,431.
+ * Apache Ignite. The load comes through a client node, because a thin client is no faster. With 64, 256 and 1,024 callers, a thin
+ * client reached 1,203, 1,761 and 2,452 puts/s, and a client node 1,388, 1,928 and 2,431.
  */
 public final class IgniteGrid implements OtherGrid {
 

@@ -1,11 +1,10 @@
 package io.throughline.bench.micro;
 
 import com.hazelcast.core.HazelcastJsonValue;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.InvalidRowException;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.row.ValueType;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -29,7 +28,7 @@ public class JsonNamesBenchmark {
     private static final int VALUES = 1 << 14;
     private static final int FIELDS = 6;
 
-    private final ValueCodec codec = ValueCodec.of(new GridMapConfig("kv", ValueFormat.JSON, "kv", 1 << 20));
+    private final ValueType type = ValueType.of(ValueFormat.JSON);
     private final HazelcastJsonValue[] values = new HazelcastJsonValue[VALUES];
     private int next;
 
@@ -46,6 +45,6 @@ public class JsonNamesBenchmark {
     @Benchmark
     public ColumnValue toColumn() throws InvalidRowException {
         next = (next + 1) & (VALUES - 1);
-        return codec.toColumn(values[next]);
+        return type.check(values[next], 1 << 20);
     }
 }

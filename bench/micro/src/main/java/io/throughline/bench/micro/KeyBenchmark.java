@@ -6,7 +6,8 @@ import com.hazelcast.internal.util.HashUtil;
 import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.row.InvalidRowException;
-import io.throughline.mapstore.row.RowKey;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -38,8 +39,8 @@ public class KeyBenchmark {
     private String key = "";
 
     @Benchmark
-    public String check() throws InvalidRowException {
-        return RowKey.check(key);
+    public Key check() throws InvalidRowException {
+        return KeyType.text().check(key);
     }
 
     @Benchmark

@@ -1,11 +1,11 @@
 package io.throughline.bench.micro;
 
 import com.hazelcast.core.HazelcastJsonValue;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.InvalidRowException;
-import io.throughline.mapstore.row.ValueCodec;
+import io.throughline.mapstore.row.ValueType;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -34,32 +34,29 @@ public class ValueBenchmark {
     @Param({"200", "16384"})
     private int bytes;
 
-    private ValueCodec codec = ValueCodec.of(map());
+    private ValueType type = ValueType.of(format);
     private Object value = "";
     private Object column = "";
 
-    private GridMapConfig map() {
-        return new GridMapConfig("kv", format, "kv", 1 << 20);
-    }
-
     @Setup
     public void prepare() throws InvalidRowException {
-        codec = ValueCodec.of(map());
+        type = ValueType.of(format);
         value = switch (format) {
             case TEXT -> Texts.json(bytes);
             case JSON -> new HazelcastJsonValue(Texts.json(bytes));
             case BINARY -> Texts.binary(bytes);
+            case ANY -> Serialized.of(-12, Texts.binary(bytes));
         };
-        column = codec.toColumn(value).column();
+        column = type.check(value, 1 << 20).column();
     }
 
     @Benchmark
     public ColumnValue toColumn() throws InvalidRowException {
-        return codec.toColumn(value);
+        return type.check(value, 1 << 20);
     }
 
     @Benchmark
     public Object fromColumn() {
-        return codec.fromColumn(column);
+        return type.fromColumn(column);
     }
 }

@@ -3,10 +3,10 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.ColumnValue;
-import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.statement.MapTable;
-import io.throughline.mapstore.statement.RowWrite;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -44,7 +44,7 @@ public class LaneBenchmark {
     private static final int CALLERS = 64;
     private static final int STORES = 4_096;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final MapTable KV = MapTable.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /** Where it takes no time the lane sleeps between two stores. */
     @Param({"0", "100"})
@@ -76,8 +76,8 @@ public class LaneBenchmark {
 
     private void store() {
         String key = keys[next.getAndIncrement() & (STORES - 1)];
-        RowOperation operation = new RowOperation(Verb.PUT, "kv", key, 7, "shard-1");
-        PendingWrite write = new PendingWrite(new RowWrite(operation, KV, new ColumnValue("v", 1), null), TIMEOUT);
+        RowAddress row = RowAddress.of(Verb.PUT, KV, key, 7, "shard-1");
+        PendingWrite write = new PendingWrite(new RowWrite(row, new ColumnValue("v", 1), null), TIMEOUT);
         lane.offer(write);
         lane.await(write);
     }

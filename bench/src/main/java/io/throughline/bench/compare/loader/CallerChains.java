@@ -37,15 +37,19 @@ final class CallerChains {
         long begin = System.nanoTime();
         long count = callers.getCount();
         for (long caller = 0; caller < count; caller++) {
-            goOn();
+            goOn(true);
         }
         callers.await();
         return (endNanos - begin + overtimeNanos.sum() / (double) count) / 1e9;
     }
 
-    /** A loop, as an answer that is there at once would nest calls without end. */
-    private void goOn() {
-        while (System.nanoTime() - endNanos < 0) {
+    /**
+     * A loop, as an answer that is there at once would nest calls without end.
+     *
+     * @param starting a caller makes its first call even if a short step is already over, so that no step measures nothing
+     */
+    private void goOn(boolean starting) {
+        for (boolean first = starting; first || System.nanoTime() - endNanos < 0; first = false) {
             Call call = calls.next();
             if (call == null) {
                 break;
@@ -62,7 +66,7 @@ final class CallerChains {
             answer.whenCompleteAsync(
                     (value, failure) -> {
                         calls.answered(call, value, failure, since);
-                        goOn();
+                        goOn(false);
                     },
                     AT_ONCE);
             return;

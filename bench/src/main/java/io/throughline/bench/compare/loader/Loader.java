@@ -3,11 +3,18 @@ package io.throughline.bench.compare.loader;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import com.zaxxer.hikari.HikariDataSource;
 import io.throughline.bench.compare.peers.AsyncMap;
+import io.throughline.bench.compare.peers.Customer;
+import io.throughline.bench.compare.peers.CustomerTable;
 import io.throughline.bench.compare.peers.OtherGrid;
 import io.throughline.bench.compare.peers.PeerMember;
 import io.throughline.bench.compare.peers.RowStatements;
 import io.throughline.bench.compare.peers.ShardPools;
+import io.throughline.bench.load.format.KeyForm;
+import io.throughline.bench.load.format.TextObject;
 import io.throughline.bench.load.ledger.KeyLedger;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
@@ -16,8 +23,6 @@ import io.throughline.bench.load.proof.ShardResult;
 import io.throughline.cli.client.GridClients;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.direct.KeyPartition;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +45,6 @@ final class Loader implements AutoCloseable {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(40);
     /** Batches under way on each shard: while one commits, the next is made. Other numbers were not measured. */
     private static final int LANES = 2;
-
-    private static final int MAX_VALUE_BYTES = 1 << 20;
 
     private final LoaderSetup setup;
     private final GridConfig grid;
@@ -68,12 +71,16 @@ final class Loader implements AutoCloseable {
         this.keys = new Keys(ledger);
         this.async = switch (setup.peer().access()) {
             case MAP -> new MapClient(hazelcast(List.of(PeerMember.MAP)), key -> 0);
+            case OBJECTS -> new MapClient(List.of(objects()), key -> 0);
             case MAP_PER_SHARD -> new MapClient(hazelcast(mapOfEachShard()), shardOf());
             case OTHER_PER_SHARD -> new MapClient(ofOtherGrid(), shardOf());
-            case JDBC, BATCHES, LOOK_ASIDE -> null;
+            case TABLE_JSON -> new MapClient(List.of(customersAsJson()), key -> 0);
+            case TABLE_RECORDS -> new MapClient(List.of(customersAsRecords()), key -> 0);
+            case JDBC, BATCHES, LOOK_ASIDE, TABLE_JDBC -> null;
         };
         this.blocking = switch (setup.peer().access()) {
-            case MAP, MAP_PER_SHARD, OTHER_PER_SHARD -> null;
+            case MAP, OBJECTS, MAP_PER_SHARD, OTHER_PER_SHARD, TABLE_JSON, TABLE_RECORDS -> null;
+            case TABLE_JDBC -> customersByJdbc();
             case JDBC -> new JdbcClient(pools(setup.connections()), rows(), setup.connections());
             case BATCHES -> new BatchClient(pools(LANES * shards()), rows(), LANES);
             case LOOK_ASIDE ->
@@ -98,6 +105,45 @@ final class Loader implements AutoCloseable {
         return names.stream()
                 .<AsyncMap>map(name -> new HazelcastMap(client.getMap(name), waiting))
                 .toList();
+    }
+
+    private AsyncMap objects() {
+        HazelcastInstance client = client();
+        TextObject.introduceTo(client);
+        return new ObjectsMap<>(
+                client.getMap(setup.peer().map().name()),
+                (id, text) -> new TextObject(text),
+                TextObject::text,
+                threads);
+    }
+
+    private AsyncMap customersAsJson() {
+        return new ObjectsMap<>(
+                client().getMap(CustomerTable.NAME),
+                (id, text) -> Customer.of(id, text).json(),
+                Customer::noteOf,
+                threads);
+    }
+
+    private AsyncMap customersAsRecords() {
+        IMap<Object, GenericRecord> map = client().getMap(PeerMember.mapOfShard(0));
+        // A loaded row has a schema of GenericMapStore's. The client must fetch it now, because a response thread that
+        // does so
+        // waits for itself.
+        map.get(KeyForm.LONG.key(names.name(0)));
+        return new ObjectsMap<>(
+                map,
+                (id, text) -> Customer.of(id, text).compact(),
+                row -> Objects.requireNonNullElse(row.getString("note"), ""),
+                threads);
+    }
+
+    /** It has as many connections to the first shard as the peer jdbc has. */
+    private BlockingClient customersByJdbc() {
+        int connections = setup.connections() / shards();
+        HikariDataSource pool = ShardPools.openOne(grid, 0, connections);
+        open.add(pool);
+        return new TableJdbcClient(pool, new CustomerTable(setup.peer().schema()), connections);
     }
 
     private List<AsyncMap> ofOtherGrid() {
@@ -125,6 +171,7 @@ final class Loader implements AutoCloseable {
     private HazelcastInstance client() {
         ClientConfig config = GridClients.config(setup.members());
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
+        config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new TextObject.Serializer());
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         open.add(client::shutdown);
         return client;
@@ -180,11 +227,9 @@ final class Loader implements AutoCloseable {
         }
         short[] partitions = new short[names.count()];
         for (int key = 0; key < partitions.length; key++) {
-            partitions[key] = (short) KeyPartition.of(names.name(key), grid.partitions());
+            partitions[key] = (short) setup.peer().partition(names.name(key), grid.partitions());
         }
-        GridMapConfig table =
-                new GridMapConfig(PeerMember.MAP, ValueFormat.TEXT, setup.peer().schema(), MAX_VALUE_BYTES);
-        return report(new RowsProof(grid, table, ledger, names, values, partitions).run(PATIENCE));
+        return report(new RowsProof(grid, setup.peer().map(), ledger, names, values, partitions).run(PATIENCE));
     }
 
     private ProofReport report(List<ShardResult> shards) {

@@ -1,5 +1,13 @@
 package io.throughline.bench.compare.peers;
 
+import io.throughline.bench.load.format.KeyForm;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.row.KeyType;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,6 +16,7 @@ import java.util.Optional;
 public enum Peer {
     THROUGHLINE("Throughline, as it ships", Grid.THROUGHLINE, Access.MAP),
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
+    OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
     MAPSTORE(
             "a MapStore of one upsert a store, HikariCP, Hazelcast's default pool of 16 threads",
             Grid.UPSERT_16,
@@ -25,6 +34,13 @@ public enum Peer {
             "Infinispan 16.0 with its SQL table store, write-through, a cache for each shard",
             Grid.OTHER,
             Access.OTHER_PER_SHARD),
+    TABLE(
+            "Throughline on a table of ten typed columns on the first shard, rows as JSON",
+            Grid.THROUGHLINE,
+            Access.TABLE_JSON),
+    TABLE_JDBC("straight JDBC to such a table, one upsert a put; compared with table", Grid.NONE, Access.TABLE_JDBC),
+    TABLE_GENERIC(
+            "Hazelcast 5.6's GenericMapStore on such a table; compared with table", Grid.GENERIC, Access.TABLE_RECORDS),
     BATCHES("limit: the same rows in batches over JDBC, no grid", Grid.NONE, Access.BATCHES),
     EMPTY("limit: the same grid with a MapStore that stores nothing", Grid.EMPTY, Access.MAP),
     NO_STORE("limit: the same grid, a map without a MapStore", Grid.PLAIN, Access.MAP);
@@ -47,14 +63,24 @@ public enum Peer {
     /** How it is loaded. */
     public enum Access {
         MAP,
+        /** A map with {@code key-format: long} and {@code value-format: any}. */
+        OBJECTS,
         /** A client that chooses between two maps, one for each shard: a store that knows one database only. */
         MAP_PER_SHARD,
         /** Likewise, with the client of a grid that isn't Hazelcast. */
         OTHER_PER_SHARD,
         JDBC,
         BATCHES,
-        LOOK_ASIDE
+        LOOK_ASIDE,
+        /** A map whose values are {@link Customer}s as JSON. */
+        TABLE_JSON,
+        /** A map whose values are {@link Customer}s as Compact records. */
+        TABLE_RECORDS,
+        TABLE_JDBC
     }
+
+    /** The largest value that can be measured, and room for the object around it. */
+    private static final int MAX_VALUE_BYTES = (1 << 20) + 1024;
 
     private final String title;
     private final Grid grid;
@@ -87,13 +113,57 @@ public enum Peer {
         return access;
     }
 
-    /** The schema of its table; Throughline's is its map's. */
+    /** The schema of its table. A table that Throughline creates is in its map's schema. */
     public String schema() {
-        return isThroughline() ? "kv" : "peer_" + name().toLowerCase(Locale.ROOT);
+        return hasThroughlinesTable() ? mapName() : "peer_" + name().toLowerCase(Locale.ROOT);
     }
 
-    public boolean isThroughline() {
-        return grid == Grid.THROUGHLINE;
+    private String mapName() {
+        return this == OBJECTS ? "objects" : PeerMember.MAP;
+    }
+
+    /** Returns the map and the table that it writes to. For a table of ten columns, this describes the view that the proof reads. */
+    public GridMapConfig map() {
+        return this == OBJECTS || hasColumns()
+                ? new GridMapConfig(
+                        mapName(),
+                        this == OBJECTS ? ValueFormat.ANY : ValueFormat.TEXT,
+                        schema(),
+                        MAX_VALUE_BYTES,
+                        ReadFrom.PRIMARY,
+                        0,
+                        InitialLoad.NONE,
+                        KeyFormat.LONG)
+                : new GridMapConfig(mapName(), ValueFormat.TEXT, schema(), MAX_VALUE_BYTES);
+    }
+
+    /** Returns the partition of the key that has this name. All rows of a table of ten columns are where partition 0 is. */
+    public int partition(String name, int partitions) {
+        if (hasColumns()) {
+            return 0;
+        }
+        KeyFormat format = map().keyFormat();
+        return KeyPartition.of(KeyType.of(format), KeyForm.of(format).key(name), partitions);
+    }
+
+    /** Whether Throughline creates the table of this peer. */
+    public boolean hasThroughlinesTable() {
+        return grid == Grid.THROUGHLINE && !hasColumns();
+    }
+
+    /** Whether its rows are in a {@link CustomerTable}. */
+    public boolean hasColumns() {
+        return this == TABLE || this == TABLE_JDBC || this == TABLE_GENERIC;
+    }
+
+    /** Returns the peer of Throughline's that this one is compared with. */
+    public Peer comparedWith() {
+        return this == TABLE_JDBC || this == TABLE_GENERIC ? TABLE : THROUGHLINE;
+    }
+
+    /** Whether it can take turns with others while one set of Throughline's members runs. */
+    public boolean takesTurns() {
+        return this == THROUGHLINE || this == OBJECTS || this == TABLE || this == TABLE_JDBC;
     }
 
     /** Whether an acknowledged put is on the shards. */

@@ -58,7 +58,8 @@ record PeerConfig(Peer peer, GridConfig grid, int connections) {
         config.getJetConfig().setEnabled(true);
         // It runs on Hazelcast's SQL and so on Jet, whose jobs are Java objects that the shipped filter refuses.
         config.getSerializationConfig().setJavaSerializationFilterConfig(null);
-        for (int shard = 0; shard < grid.shards().size(); shard++) {
+        int shards = peer.hasColumns() ? 1 : grid.shards().size();
+        for (int shard = 0; shard < shards; shard++) {
             String name = JDBC + shard;
             config.addDataConnectionConfig(new DataConnectionConfig(name)
                     .setType(JDBC)
@@ -72,10 +73,15 @@ record PeerConfig(Peer peer, GridConfig grid, int connections) {
                     .setEnabled(true)
                     .setClassName("com.hazelcast.mapstore.GenericMapStore")
                     .setProperty("data-connection-ref", name)
-                    .setProperty("external-name", peer.schema() + ".entries")
-                    .setProperty("id-column", "key")
-                    .setProperty("single-column-as-value", "true")
                     .setProperty("load-all-keys", "false");
+            if (peer.hasColumns()) {
+                store.setProperty("external-name", new CustomerTable(peer.schema()).name())
+                        .setProperty("id-column", "id");
+            } else {
+                store.setProperty("external-name", peer.schema() + ".entries")
+                        .setProperty("id-column", "key")
+                        .setProperty("single-column-as-value", "true");
+            }
             config.addMapConfig(
                     new MapConfig(map).setName(PeerMember.mapOfShard(shard)).setMapStoreConfig(store));
         }

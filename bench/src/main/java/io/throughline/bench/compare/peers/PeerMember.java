@@ -4,10 +4,10 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.YamlConfigBuilder;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.mapstore.hazelcast.StoreThreads;
+import io.throughline.mapstore.hazelcast.StorePool;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -41,8 +41,7 @@ public final class PeerMember {
         new PeerConfig(peer, grid, Integer.parseInt(arguments[4])).applyTo(config);
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
         if (peer.grid() == Peer.Grid.UPSERT_271 || peer.grid() == Peer.Grid.EMPTY) {
-            StoreThreads.provide(
-                    ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine(), grid.partitions());
+            StorePool.register(MemberInternals.of(member), grid.partitions(), true);
         }
         System.out.println("joined");
         while (System.in.read() >= 0) {

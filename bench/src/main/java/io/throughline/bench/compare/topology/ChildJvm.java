@@ -2,9 +2,9 @@ package io.throughline.bench.compare.topology;
 
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.member.JavaCommand;
-import io.throughline.member.JvmFlags;
-import io.throughline.member.OwnSession;
+import io.throughline.localmembers.JavaCommand;
+import io.throughline.localmembers.OwnSession;
+import io.throughline.mapstore.internal.JvmFlags;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -50,7 +50,7 @@ public record ClassPaths(Path folder) {
     }
 
     private List<String> jars(Peer peer) {
-        Path jars = folder.resolve(peer.id());
+        Path jars = folder.resolve((peer == Peer.TABLE_GENERIC ? Peer.GENERIC : peer).id());
         if (!Files.isDirectory(jars)) {
             throw new CommandFailed(
                     ExitCode.FAILED,

@@ -1,6 +1,6 @@
 package io.throughline.bench.compare.topology;
 
-import io.throughline.member.FreePorts;
+import io.throughline.localpostgres.internal.PortClaims;
 import java.util.List;
 
 /** Ports of this machine that nobody listens on now. Stateless. */
@@ -10,6 +10,8 @@ public final class FreeAddresses {
 
     /** {@code host:port} of so many. */
     public static List<String> take(int count) {
-        return FreePorts.take(count).stream().map(port -> "127.0.0.1:" + port).toList();
+        return PortClaims.untilExit(count).stream()
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
     }
 }

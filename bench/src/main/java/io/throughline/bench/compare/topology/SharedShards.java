@@ -1,6 +1,10 @@
 package io.throughline.bench.compare.topology;
 
+import io.throughline.bench.compare.peers.Customer;
+import io.throughline.bench.compare.peers.CustomerTable;
 import io.throughline.bench.compare.peers.Peer;
+import io.throughline.bench.load.format.KeyForm;
+import io.throughline.bench.load.format.TextObjectColumn;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.cli.folder.GridDirectory;
@@ -11,18 +15,20 @@ import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.config.GridMapConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.postgresql.PGConnection;
 
 /**
@@ -86,8 +92,12 @@ public final class SharedShards implements AutoCloseable {
     private void configure(int partitions, List<String> members) throws IOException {
         GridFiles files = new GridFiles(directory);
         files.write(shards, members);
+        GridMapConfig objects = Peer.OBJECTS.map();
+        String objectsMap = "  " + objects.name() + ": {key-format: long, value-format: any, max-value-bytes: "
+                + objects.maxValueBytes() + "}\n";
         for (Path yaml : List.of(throughlineYaml(), files.migrationYaml())) {
-            Files.writeString(yaml, "partitions: " + partitions + "\n", StandardOpenOption.APPEND);
+            String maps = Files.readString(yaml).replace("\nmaps:\n", "\nmaps:\n" + objectsMap);
+            Files.writeString(yaml, maps + "partitions: " + partitions + "\n");
         }
         String hazelcast = Files.readString(hazelcastYaml());
         Files.writeString(hazelcastYaml(), PER_PARTITION.matcher(hazelcast).replaceAll("$1" + partitions));
@@ -96,26 +106,39 @@ public final class SharedShards implements AutoCloseable {
     }
 
     /**
-     * Empties all peers' tables, as autovacuum would clear up after an earlier peer in this one's turn, and fills the
-     * peer's with version 1 of every key; then a checkpoint, so that each peer begins with the same pages to be logged whole.
+     * Empties all peers' tables, as autovacuum would clear up after an earlier peer in this one's turn, and fills those of the
+     * given peers with version 1 of every key; then a checkpoint, so that each peer begins with the same pages to be logged whole.
      */
-    public void prepare(Peer peer, KeyNames names, StampedValues values) throws SQLException, IOException {
-        Files.writeString(throughlineYaml(), peer == Peer.STANDBYS ? settings + "read: {from: standby}\n" : settings);
+    public void prepare(List<Peer> peers, KeyNames names, StampedValues values) throws SQLException, IOException {
+        Files.writeString(throughlineYaml(), settingsFor(peers));
         slow(Duration.ZERO); // an earlier turn may have ended before it did that
         GridConfig grid = new GridConfigReader().read(throughlineYaml());
         List<Shard> all = shards.shards();
         for (int shard = 0; shard < all.size(); shard++) {
             try (Connection connection = shards.connect(all.get(shard).primary());
                     Statement statement = connection.createStatement()) {
-                if (!peer.isThroughline()) {
-                    create(statement, peer, grid.database().credentials().user());
-                }
                 truncateAll(statement);
-                fill(connection, peer, names, values, grid.partitions(), shard, all.size());
-                statement.execute("VACUUM (ANALYZE) " + table(peer));
+                for (Peer peer : peers) {
+                    if (!peer.hasThroughlinesTable()) {
+                        create(statement, peer, grid.database().credentials().user());
+                    }
+                    fill(connection, peer, names, values, grid.partitions(), shard, all.size());
+                    statement.execute("VACUUM (ANALYZE) " + table(peer));
+                }
                 statement.execute("CHECKPOINT");
             }
         }
+    }
+
+    private String settingsFor(List<Peer> peers) {
+        String yaml = peers.contains(Peer.STANDBYS) ? settings + "read: {from: standby}\n" : settings;
+        if (!peers.contains(Peer.TABLE)) {
+            return yaml;
+        }
+        String map = "  " + CustomerTable.NAME + ": {table: " + table(Peer.TABLE) + ", shard: "
+                + shards.shards().get(0).name() + ", value-format: json, max-value-bytes: "
+                + Peer.TABLE.map().maxValueBytes() + "}\n";
+        return yaml.replace("\nmaps:\n", "\nmaps:\n" + map);
     }
 
     /** Rows for a delete to find, under keys that the proof doesn't look at. */
@@ -125,12 +148,15 @@ public final class SharedShards implements AutoCloseable {
         }
         int partitions = new GridConfigReader().read(throughlineYaml()).partitions();
         KeyNames deletable = new KeyNames("delete", count);
+        KeyForm keys = KeyForm.of(peer.map().keyFormat());
         List<Shard> all = shards.shards();
         for (int shard = 0; shard < all.size(); shard++) {
             try (Connection connection = shards.connect(all.get(shard).primary());
-                    Statement statement = connection.createStatement()) {
-                statement.execute("DELETE FROM " + table(peer) + " WHERE key > '" + deletable.prefix() + "' AND key < '"
-                        + deletable.end() + "'");
+                    PreparedStatement statement =
+                            connection.prepareStatement("DELETE FROM " + table(peer) + " WHERE key BETWEEN ? AND ?")) {
+                statement.setObject(1, keys.column(deletable.name(0)));
+                statement.setObject(2, keys.column(deletable.name(count - 1)));
+                statement.execute();
                 fill(connection, peer, deletable, values, partitions, shard, all.size());
             }
         }
@@ -163,16 +189,23 @@ public final class SharedShards implements AutoCloseable {
     }
 
     private static String table(Peer peer) {
-        return "\"" + peer.schema() + "\".entries";
+        return peer.hasColumns() ? new CustomerTable(peer.schema()).name() : "\"" + peer.schema() + "\".entries";
     }
 
-    /** Keys and values as Throughline has them, and nothing beside them. */
+    /** Creates a table of ten columns, or one with nothing but keys and values as Throughline has them. */
     private static void create(Statement statement, Peer peer, String role) throws SQLException {
         statement.execute("CREATE SCHEMA IF NOT EXISTS \"" + peer.schema() + "\"");
-        statement.execute("CREATE TABLE IF NOT EXISTS " + table(peer)
-                + " (key text COLLATE \"C\" PRIMARY KEY, value text) WITH (fillfactor = 85)");
+        if (peer.hasColumns()) {
+            for (String sql : new CustomerTable(peer.schema()).definition()) {
+                statement.execute(sql);
+            }
+        } else {
+            statement.execute("CREATE TABLE IF NOT EXISTS " + table(peer)
+                    + " (key text COLLATE \"C\" PRIMARY KEY, value text) WITH (fillfactor = 85)");
+        }
         statement.execute("GRANT USAGE ON SCHEMA \"" + peer.schema() + "\" TO \"" + role + "\"");
-        statement.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + table(peer) + " TO \"" + role + "\"");
+        statement.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA \"" + peer.schema() + "\" TO \""
+                + role + "\"");
     }
 
     private static void fill(
@@ -184,18 +217,17 @@ public final class SharedShards implements AutoCloseable {
             int shard,
             int shardCount)
             throws SQLException, IOException {
-        boolean ours = peer.isThroughline();
+        boolean ours = peer.hasThroughlinesTable();
         var copy = connection
                 .unwrap(PGConnection.class)
                 .getCopyAPI()
-                .copyIn("COPY " + table(peer) + (ours ? " (key, value, partition, written_at)" : " (key, value)")
-                        + " FROM STDIN");
+                .copyIn("COPY " + table(peer) + (ours ? " (key, value, partition, written_at)" : "") + " FROM STDIN");
         StringBuilder rows = new StringBuilder();
         for (int key = 0; key < names.count(); key++) {
             String name = names.name(key);
-            int partition = KeyPartition.of(name, partitions);
+            int partition = peer.partition(name, partitions);
             if (partition % shardCount == shard) {
-                rows.append(name).append('\t').append(values.of(key, 1));
+                rows.append(columns(peer, name, values.of(key, 1)));
                 rows.append(ours ? "\t" + partition + "\tnow\n" : "\n");
             }
             if (key % COPY_ROWS == COPY_ROWS - 1 || key == names.count() - 1) {
@@ -205,6 +237,18 @@ public final class SharedShards implements AutoCloseable {
             }
         }
         copy.endCopy();
+    }
+
+    /** Returns the columns of the key and the value in the text format of COPY. */
+    private static String columns(Peer peer, String name, String text) {
+        if (peer.hasColumns()) {
+            return Customer.of((Long) KeyForm.LONG.key(name), text).columns().stream()
+                    .map(Object::toString)
+                    .collect(Collectors.joining("\t"));
+        }
+        return peer == Peer.OBJECTS
+                ? KeyForm.LONG.key(name) + "\t\\\\x" + HexFormat.of().formatHex(TextObjectColumn.of(text))
+                : name + "\t" + text;
     }
 
     @Override

@@ -1,14 +1,18 @@
 package io.throughline.bench.load.grid;
 
-import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.bench.load.format.KeyForm;
+import io.throughline.bench.load.format.TextObject;
+import io.throughline.bench.load.format.ValueForm;
 import io.throughline.bench.load.generator.Target;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.GridClients;
 import io.throughline.client.ResilientGrid;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.row.KeyType;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of a grid under load. Thread-safe. */
@@ -43,34 +47,39 @@ public final class GridConnection implements AutoCloseable {
     }
 
     private static HazelcastInstance client(GridUnderLoad grid) {
-        ClientConfig config = GridClients.config(grid.members());
+        ClientConfig config = GridClients.config(grid.addresses());
         config.setClusterName(grid.cluster());
+        config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new TextObject.Serializer());
         // Every operation is to have an answer before the load stops waiting for it.
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
-        try {
-            return HazelcastClient.newHazelcastClient(config);
-        } catch (IllegalStateException e) {
-            throw new CommandFailed(
-                    ExitCode.NOT_RUNNING,
-                    "No member of the cluster '" + grid.cluster() + "' answers at "
-                            + String.join(", ", grid.members())
-                            + ". './grid status' shows what runs, './grid up' starts it.",
-                    e);
-        }
+        return GridClients.connect(config, grid.advice());
     }
 
-    public Target target(String map, ValueForm form) {
+    public Target target(GridMapConfig map) {
+        KeyForm keys = KeyForm.of(map.keyFormat());
+        ValueForm values = ValueForm.of(map.valueFormat());
+        if (values == ValueForm.ANY) {
+            TextObject.introduceTo(reader);
+        }
         return resilient == null
-                ? new MapTarget(writer, reader, map, form)
-                : new ResilientTarget(resilient.map(map), form);
+                ? new MapTarget(writer, reader, map.name(), keys, values)
+                : new ResilientTarget(resilient.map(map.name(), keyType(map.keyFormat())), keys, values);
+    }
+
+    @SuppressWarnings("unchecked") // the map checks the class of each key
+    private static Class<Object> keyType(KeyFormat format) {
+        return format == KeyFormat.ANY
+                ? Object.class
+                : (Class<Object>) KeyType.of(format).javaType();
     }
 
     /** Of each key. */
-    public short[] partitions(KeyNames names) {
+    public short[] partitions(KeyNames names, KeyForm keys) {
         short[] partitions = new short[names.count()];
         for (int key = 0; key < partitions.length; key++) {
-            partitions[key] = (short)
-                    writer.getPartitionService().getPartition(names.name(key)).getPartitionId();
+            partitions[key] = (short) writer.getPartitionService()
+                    .getPartition(keys.key(names.name(key)))
+                    .getPartitionId();
         }
         return partitions;
     }

@@ -1,21 +1,44 @@
 package io.throughline.bench.load.grid;
 
+import io.throughline.cli.source.Members;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.member.pages.MemberPages;
+import java.net.URI;
 import java.util.List;
 
 /**
- * Where a grid is.
+ * Where a grid is. Closing it closes {@code members}.
  *
- * @param members {@code host:port} of each
- * @param healthUrls base URLs of the members' health and metrics, as far as they are known
+ * @param addresses {@code host:port} of members
+ * @param advice what to do if no member answers
+ * @param health base URLs of the members' health ports; empty if {@code members} is to be asked
  * @param config whose shards the rows are compared on
  * @param client what loads it
  */
 public record GridUnderLoad(
-        String cluster, List<String> members, List<String> healthUrls, GridConfig config, LoadingClient client) {
+        String cluster,
+        List<String> addresses,
+        String advice,
+        Members members,
+        List<URI> health,
+        GridConfig config,
+        LoadingClient client)
+        implements AutoCloseable {
 
     public GridUnderLoad {
-        members = List.copyOf(members);
-        healthUrls = List.copyOf(healthUrls);
+        addresses = List.copyOf(addresses);
+        health = List.copyOf(health);
+    }
+
+    /** Where the members' metrics are read. */
+    public List<MemberPages> pages() {
+        return health.isEmpty()
+                ? members.pages()
+                : health.stream().map(MemberPages::at).toList();
+    }
+
+    @Override
+    public void close() {
+        members.close();
     }
 }

@@ -1,9 +1,7 @@
 package io.throughline.bench.load.grid;
 
+import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,52 +15,36 @@ import java.util.Set;
  */
 public final class LoadedKeys {
 
-    private static final int TIMEOUT_MILLIS = 5_000;
-
-    private final List<String> healthUrls;
+    private final List<MemberPages> members;
     private final Map<String, Double> lastSeen = new HashMap<>();
     private final Set<String> silent = new HashSet<>();
     private double since;
     private boolean cameLate;
 
-    /** @param healthUrls base URLs of the members' health and metrics; none where they aren't known */
-    public LoadedKeys(List<String> healthUrls) {
-        this.healthUrls = List.copyOf(healthUrls);
+    /** @param members where their metrics are read; none where that isn't known */
+    public LoadedKeys(List<MemberPages> members) {
+        this.members = List.copyOf(members);
     }
 
     /** Asks every member. */
     public synchronized void sample() {
-        for (String url : healthUrls) {
+        for (MemberPages member : members) {
             try {
-                count(url, LoadCounter.sum(metrics(url)));
+                count(member.toString(), LoadCounter.sum(member.read(MemberPages.METRICS)));
             } catch (IOException e) {
-                silent.add(url);
+                silent.add(member.toString());
             }
         }
     }
 
-    synchronized void count(String url, double now) {
-        Double before = lastSeen.put(url, now);
-        boolean wasSilent = silent.remove(url);
+    synchronized void count(String member, double now) {
+        Double before = lastSeen.put(member, now);
+        boolean wasSilent = silent.remove(member);
         if (before == null) {
             cameLate |= wasSilent;
         } else {
             // Less than before: the member was started anew and counts from 0.
             since += now >= before ? now - before : now;
-        }
-    }
-
-    private static String metrics(String url) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url.endsWith("/") ? url + "metrics" : url + "/metrics")
-                        .toURL()
-                        .openConnection();
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
-        try {
-            return new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } finally {
-            connection.disconnect();
         }
     }
 

@@ -2,6 +2,8 @@ package io.throughline.bench.load.grid;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import io.throughline.bench.load.format.KeyForm;
+import io.throughline.bench.load.format.ValueForm;
 import io.throughline.bench.load.generator.Target;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -12,23 +14,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapTarget implements Target {
 
-    private final IMap<String, Object> written;
-    private final IMap<String, Object> read;
+    private final IMap<Object, Object> written;
+    private final IMap<Object, Object> read;
+    private final KeyForm keys;
     private final ValueForm form;
 
-    public MapTarget(HazelcastInstance writer, HazelcastInstance reader, String map, ValueForm form) {
+    public MapTarget(HazelcastInstance writer, HazelcastInstance reader, String map, KeyForm keys, ValueForm form) {
         this.written = writer.getMap(map);
         this.read = reader.getMap(map);
+        this.keys = keys;
         this.form = form;
     }
 
     @Override
     public CompletionStage<?> put(String key, String value) {
-        return written.setAsync(key, form.entry(value));
+        return written.setAsync(keys.key(key), form.entry(value));
     }
 
     @Override
     public CompletionStage<@Nullable String> get(String key) {
-        return read.getAsync(key).thenApplyAsync(entry -> entry == null ? null : form.text(entry), Runnable::run);
+        return read.getAsync(keys.key(key))
+                .thenApplyAsync(entry -> entry == null ? null : form.text(entry), Runnable::run);
     }
 }

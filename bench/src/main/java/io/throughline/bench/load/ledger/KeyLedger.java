@@ -82,17 +82,17 @@ public final class KeyLedger {
         return acknowledged.get(key);
     }
 
-    public Outcome outcome(int key, int version) {
+    public PutStatus outcome(int key, int version) {
         if (version < 1 || version > lastSent(key)) {
-            return Outcome.NEVER_SENT;
+            return PutStatus.NEVER_SENT;
         }
         if (refused.contains(key, version)) {
-            return Outcome.REFUSED;
+            return PutStatus.REFUSED;
         }
         if (unknown.contains(key, version)) {
-            return Outcome.UNKNOWN;
+            return PutStatus.UNKNOWN;
         }
-        return version <= lastAcknowledged(key) ? Outcome.ACKNOWLEDGED : Outcome.UNANSWERED;
+        return version <= lastAcknowledged(key) ? PutStatus.ACKNOWLEDGED : PutStatus.UNANSWERED;
     }
 
     /** For a row that shows this version, once the puts have been answered or given up. */

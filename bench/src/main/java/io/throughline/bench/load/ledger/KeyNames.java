@@ -11,6 +11,7 @@ import java.util.OptionalInt;
  */
 public record KeyNames(String run, int count) {
 
+    private static final String START = "load-";
     private static final int DIGITS = 8;
     public static final int MAX_KEYS = 99_999_999;
 
@@ -22,12 +23,7 @@ public record KeyNames(String run, int count) {
 
     /** What every key of this run begins with. */
     public String prefix() {
-        return "load-" + run + "-";
-    }
-
-    /** The first text after every key of this run, compared byte by byte. */
-    public String end() {
-        return "load-" + run + ".";
+        return START + run + "-";
     }
 
     public int length() {
@@ -37,6 +33,16 @@ public record KeyNames(String run, int count) {
     public String name(int key) {
         String number = Integer.toString(key);
         return prefix() + "0".repeat(DIGITS - number.length()) + number;
+    }
+
+    /** Returns the run in a key's name as a number. The run must have at most six letters, which gives less than 2^32. */
+    public static long runOf(String name) {
+        return Long.parseLong(name, START.length(), name.length() - DIGITS - 1, Character.MAX_RADIX);
+    }
+
+    /** Returns the number in a name that {@link #name} has made. */
+    public static int numberOf(String name) {
+        return Integer.parseInt(name, name.length() - DIGITS, name.length(), 10);
     }
 
     /** Empty if this run has no such key. */

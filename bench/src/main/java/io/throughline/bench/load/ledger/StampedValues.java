@@ -60,6 +60,12 @@ public final class StampedValues {
         return OptionalInt.of(Integer.parseInt(value, name.length() + 1, head - 1, 10));
     }
 
+    /** Returns the version in a value that {@link #of} has just made. */
+    public static int uncheckedVersion(String value) {
+        int start = value.indexOf(' ') + 1;
+        return Integer.parseInt(value, start, start + VERSION_DIGITS, 10);
+    }
+
     private static String checksum(String head, String filler) {
         CRC32C crc = new CRC32C();
         crc.update(head.getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,6 @@
 package io.throughline.bench.load.proof;
 
-import io.throughline.bench.load.ledger.Outcome;
+import io.throughline.bench.load.ledger.PutStatus;
 import io.throughline.bench.load.ledger.Verdict;
 
 /**
@@ -10,7 +10,7 @@ import io.throughline.bench.load.ledger.Verdict;
  * @param found the version in the row, 0 where there is no row or none that was ever written
  * @param outcome of the version that was found
  */
-public record Finding(Verdict verdict, String key, int acknowledged, int found, Outcome outcome) {
+public record Finding(Verdict verdict, String key, int acknowledged, int found, PutStatus outcome) {
 
     @Override
     public String toString() {

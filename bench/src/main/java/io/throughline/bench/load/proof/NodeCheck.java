@@ -2,7 +2,7 @@ package io.throughline.bench.load.proof;
 
 import io.throughline.bench.load.ledger.KeyLedger;
 import io.throughline.bench.load.ledger.KeyNames;
-import io.throughline.bench.load.ledger.Outcome;
+import io.throughline.bench.load.ledger.PutStatus;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.ledger.Verdict;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class NodeCheck {
         rows++;
         OptionalInt key = names.number(name);
         if (key.isEmpty()) {
-            book(Verdict.NEVER_SENT, name, 0, 0, Outcome.NEVER_SENT);
+            book(Verdict.NEVER_SENT, name, 0, 0, PutStatus.NEVER_SENT);
         } else if (value != null) {
             judge(key.getAsInt(), name, value);
         }
@@ -61,7 +61,7 @@ final class NodeCheck {
         }
     }
 
-    private void book(Verdict verdict, String name, int acknowledged, int found, Outcome outcome) {
+    private void book(Verdict verdict, String name, int acknowledged, int found, PutStatus outcome) {
         wrong.merge(verdict, 1L, Long::sum);
         if (first.size() < KEPT) {
             first.add(new Finding(verdict, name, acknowledged, found, outcome));
@@ -72,7 +72,7 @@ final class NodeCheck {
     NodeResult end(String node, boolean primary) {
         for (int key = present.nextClearBit(0); key < ledger.keys(); key = present.nextClearBit(key + 1)) {
             if (ownedByShard.test(key) && ledger.ofNoRow(key) != Verdict.GOOD) {
-                book(Verdict.MISSING, names.name(key), ledger.lastAcknowledged(key), 0, Outcome.NEVER_SENT);
+                book(Verdict.MISSING, names.name(key), ledger.lastAcknowledged(key), 0, PutStatus.NEVER_SENT);
             }
         }
         return new NodeResult(node, primary, rows, wrong, first);

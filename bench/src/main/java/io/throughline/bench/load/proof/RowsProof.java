@@ -1,6 +1,5 @@
 package io.throughline.bench.load.proof;
 
-import io.throughline.bench.load.grid.ValueForm;
 import io.throughline.bench.load.ledger.KeyLedger;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
@@ -8,7 +7,7 @@ import io.throughline.cli.shards.NodeConnections;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.routing.ShardMap;
+import io.throughline.mapstore.routing.Routes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,14 +53,14 @@ public final class RowsProof {
     public List<ShardResult> run(Duration patience) throws InterruptedException {
         long deadline = System.nanoTime() + patience.toNanos();
         NodeConnections connections = NodeConnections.of(config);
-        ShardMap shardMap = new ShardMapReader(connections, config).read(deadline);
-        RunRows rows = new RunRows(map.table(), names, ValueForm.of(map.valueFormat()));
+        Routes routes = new ShardMapReader(connections, config).read(deadline);
+        RunRows rows = new RunRows(map, names);
         ExecutorService threads = Executors.newFixedThreadPool(config.shards().size());
         try {
             List<Future<ShardResult>> running = new ArrayList<>();
             for (ShardConfig shard : config.shards()) {
-                ShardProof proof =
-                        new ShardProof(connections, shard, rows, () -> check(shardMap, shard.name()), deadline);
+                ShardProof proof = new ShardProof(
+                        connections, shard, config.durability(), rows, () -> check(routes, shard.name()), deadline);
                 running.add(threads.submit(proof::run));
             }
             List<ShardResult> results = new ArrayList<>();
@@ -76,8 +75,11 @@ public final class RowsProof {
         }
     }
 
-    private NodeCheck check(ShardMap shardMap, String shard) {
+    private NodeCheck check(Routes routes, String shard) {
         return new NodeCheck(
-                ledger, names, values, key -> shardMap.shardOf(partitions[key]).equals(shard));
+                ledger,
+                names,
+                values,
+                key -> routes.shardOf(map.name(), partitions[key]).equals(shard));
     }
 }

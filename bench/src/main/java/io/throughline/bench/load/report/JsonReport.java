@@ -15,6 +15,7 @@ public final class JsonReport {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("map", report.map())
                 .put("keyPrefix", report.keyPrefix())
+                .put("firstKey", report.firstKey())
                 .put("keys", report.dataset().keys())
                 .put("valueBytes", report.dataset().valueBytes())
                 .put("warmUpSeconds", report.warmUpSeconds())

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * A run from end to end.
  *
- * @param keyPrefix what every key of the run begins with
+ * @param keyPrefix what the name of every key of the run begins with
+ * @param firstKey the run's lowest key, which is a number or a UUID where the map takes no strings
  * @param warmUpSeconds before anything was measured
  * @param search the steps of a search for the highest rate; empty where there was none
  * @param load the load that was asked for; with a search, at the highest rate held
@@ -17,6 +18,7 @@ public record LoadReport(
         String map,
         Dataset dataset,
         String keyPrefix,
+        String firstKey,
         double warmUpSeconds,
         List<StepResult> search,
         StepResult load,

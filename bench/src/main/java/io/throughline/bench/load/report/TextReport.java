@@ -27,7 +27,12 @@ public final class TextReport {
                     report.displaced()));
         }
         lines.addAll(ProofText.lines(report.proof()));
-        lines.add(format("The run's entries stay in %s; their keys begin with %s.", report.map(), report.keyPrefix()));
+        lines.add(format(
+                "The run's entries stay in %s; their keys %s.",
+                report.map(),
+                report.firstKey().startsWith(report.keyPrefix())
+                        ? "begin with " + report.keyPrefix()
+                        : "count up from " + report.firstKey()));
         return lines;
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.bench.load.ledger.KeyLedger;
 import io.throughline.bench.load.ledger.KeyNames;
-import io.throughline.bench.load.ledger.Outcome;
+import io.throughline.bench.load.ledger.PutStatus;
 import io.throughline.bench.load.ledger.StampedValues;
 import java.io.IOException;
 import java.time.Duration;
@@ -103,8 +103,8 @@ final class CallsTest {
         calls.failed(failed, new IllegalStateException("no answer"));
         calls.withdraw(unsent);
 
-        assertThat(ledger.outcome(failed.keys()[0], failed.versions()[0])).isEqualTo(Outcome.UNKNOWN);
-        assertThat(ledger.outcome(unsent.keys()[0], unsent.versions()[0])).isEqualTo(Outcome.REFUSED);
+        assertThat(ledger.outcome(failed.keys()[0], failed.versions()[0])).isEqualTo(PutStatus.UNKNOWN);
+        assertThat(ledger.outcome(unsent.keys()[0], unsent.versions()[0])).isEqualTo(PutStatus.REFUSED);
         assertThat(calls.report(1, 0).failed()).isEqualTo(1);
     }
 

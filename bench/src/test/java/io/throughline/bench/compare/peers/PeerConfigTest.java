@@ -8,7 +8,7 @@ import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.YamlConfigBuilder;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
-import io.throughline.member.HazelcastYaml;
+import io.throughline.member.config.HazelcastYaml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,6 +95,18 @@ final class PeerConfigTest {
                                     .contains(hosts.get(shard)));
         }
         assertThat(config.getMapConfig("kv").getMapStoreConfig().isEnabled()).isFalse();
+    }
+
+    @Test
+    void the_generic_store_on_a_table_has_one_map_of_whole_rows() {
+        Config config = configured(Peer.TABLE_GENERIC);
+
+        assertThat(config.getDataConnectionConfigs()).hasSize(1);
+        assertThat(config.getMapConfig(PeerMember.mapOfShard(0))
+                        .getMapStoreConfig()
+                        .getProperties())
+                .containsEntry("external-name", "peer_table_generic.customers")
+                .doesNotContainKey("single-column-as-value");
     }
 
     @Test

@@ -62,11 +62,11 @@ final class SharedShardsTest {
         try (Connection primary =
                         shards.shards().connect(shards.shards().shards().get(0).primary());
                 Statement statement = primary.createStatement()) {
-            shards.prepare(Peer.THROUGHLINE, names, values);
-            shards.prepare(Peer.MAPSTORE, names, values);
+            shards.prepare(List.of(Peer.THROUGHLINE), names, values);
+            shards.prepare(List.of(Peer.MAPSTORE), names, values);
             shards.slow(Duration.ofMillis(20));
 
-            shards.prepare(Peer.JDBC, names, values);
+            shards.prepare(List.of(Peer.JDBC), names, values);
 
             assertThat(number(statement, "SELECT count(*) FROM kv.entries")).isZero();
             assertThat(number(statement, "SELECT count(*) FROM peer_mapstore.entries"))
@@ -101,17 +101,8 @@ final class SharedShardsTest {
     @Test
     void a_load_generator_fills_memory_when_it_is_told_to_and_its_hot_key_is_not_in_its_proof()
             throws SQLException, IOException {
-        shards.prepare(Peer.JDBC, names, values);
-        LoaderSetup setup = new LoaderSetup(
-                Peer.JDBC,
-                shards.throughlineYaml().toString(),
-                temp.resolve("client").toString(),
-                List.of(),
-                RUN,
-                KEYS,
-                VALUE_BYTES,
-                4);
-        try (LoaderProcess loader = LoaderProcess.start(setup, new ClassPaths(temp), temp)) {
+        shards.prepare(List.of(Peer.JDBC), names, values);
+        try (LoaderProcess loader = loader(Peer.JDBC)) {
             assertThat(loader.remember()).isPositive();
             StepReport read = loader.run(StepOrder.closed(Workload.READ_CACHED, 4, 200));
             StepReport hot = loader.run(StepOrder.closed(Workload.PUT_HOT, 16, 500));
@@ -124,5 +115,38 @@ final class SharedShardsTest {
                     .returns(3L * KEYS, ProofReport::rows)
                     .returns(KEYS, ProofReport::acknowledgedKeys);
         }
+    }
+
+    @Test
+    void one_wrong_column_of_ten_fails_the_proof() throws SQLException, IOException {
+        shards.prepare(List.of(Peer.TABLE_JDBC), names, values);
+        try (Connection primary =
+                        shards.shards().connect(shards.shards().shards().get(0).primary());
+                Statement statement = primary.createStatement()) {
+            statement.execute(
+                    "UPDATE peer_table_jdbc.customers SET born = NULL WHERE note LIKE '" + names.name(7) + "%'");
+        }
+
+        try (LoaderProcess loader = loader(Peer.TABLE_JDBC)) {
+            ProofReport proof = loader.prove();
+
+            assertThat(proof.holds()).isFalse();
+            assertThat(proof.wrong())
+                    .isNotEmpty()
+                    .allSatisfy(finding -> assertThat(finding).contains(names.name(7)));
+        }
+    }
+
+    private LoaderProcess loader(Peer peer) {
+        LoaderSetup setup = new LoaderSetup(
+                peer,
+                shards.throughlineYaml().toString(),
+                temp.resolve("client").toString(),
+                List.of(),
+                RUN,
+                KEYS,
+                VALUE_BYTES,
+                4);
+        return LoaderProcess.start(setup, new ClassPaths(temp), temp);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.throughline.bench.load.ledger.KeyNames;
-import io.throughline.bench.load.ledger.Outcome;
+import io.throughline.bench.load.ledger.PutStatus;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.ledger.Verdict;
 import java.time.Duration;
@@ -104,12 +104,12 @@ final class LoadTest {
         map.failure = new IllegalStateException("no such member");
         LoadStep unknown = run(load, shape(100, Duration.ofMillis(300), 10));
         assertThat(unknown.puts().tally().failures().counts()).containsOnlyKeys("UNKNOWN IllegalStateException");
-        assertThat(outcomes(load, Outcome.REFUSED)).isEqualTo(30);
-        assertThat(outcomes(load, Outcome.UNKNOWN)).isEqualTo(30);
+        assertThat(outcomes(load, PutStatus.REFUSED)).isEqualTo(30);
+        assertThat(outcomes(load, PutStatus.UNKNOWN)).isEqualTo(30);
         assertThat(load.ledger().keysAcknowledged()).isZero();
     }
 
-    private static long outcomes(Load load, Outcome outcome) {
+    private static long outcomes(Load load, PutStatus outcome) {
         long count = 0;
         for (int key = 0; key < NAMES.count(); key++) {
             for (int version = 1; version <= load.ledger().lastSent(key); version++) {

@@ -2,6 +2,8 @@ package io.throughline.bench.load.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.member.pages.MemberPages;
+import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +36,7 @@ final class LoadedKeysTest {
     @Test
     void a_member_that_does_not_answer_at_the_end_may_have_loaded_more() {
         String url = "http://127.0.0.1:9";
-        LoadedKeys unreachable = new LoadedKeys(List.of(url));
+        LoadedKeys unreachable = new LoadedKeys(List.of(MemberPages.at(URI.create(url))));
         unreachable.count(url, 5);
         assertThat(unreachable.complete()).isTrue();
         unreachable.sample();

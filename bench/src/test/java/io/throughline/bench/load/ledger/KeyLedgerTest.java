@@ -134,7 +134,7 @@ final class KeyLedgerTest {
             assertThat(ledger.ofRow(KEY, ledger.lastSent(KEY) + 1)).isEqualTo(Verdict.NEVER_SENT);
             assertThat(ledger.ofRow(KEY, 0)).isEqualTo(Verdict.NEVER_SENT);
             for (int later = history.acknowledged() + 1; later <= ledger.lastSent(KEY); later++) {
-                boolean refused = ledger.outcome(KEY, later) == Outcome.REFUSED;
+                boolean refused = ledger.outcome(KEY, later) == PutStatus.REFUSED;
                 assertThat(ledger.ofRow(KEY, later)).isEqualTo(refused ? Verdict.REFUSED : Verdict.GOOD);
             }
         }
@@ -145,7 +145,7 @@ final class KeyLedgerTest {
         KeyLedger ledger = new KeyLedger(1);
         ledger.acknowledge(0, ledger.begin(0));
         int open = ledger.begin(0);
-        assertThat(ledger.outcome(0, open)).isEqualTo(Outcome.UNANSWERED);
+        assertThat(ledger.outcome(0, open)).isEqualTo(PutStatus.UNANSWERED);
         assertThat(ledger.ofRow(0, 1)).isEqualTo(Verdict.GOOD);
         assertThat(ledger.ofRow(0, open)).isEqualTo(Verdict.GOOD);
         assertThat(ledger.ofNoRow(0)).isEqualTo(Verdict.MISSING);

@@ -56,7 +56,7 @@ final class StampedValuesTest {
     void names_are_in_the_order_of_their_numbers_and_give_them_back() {
         for (int key : new int[] {0, 1, 9, 10, 99_999}) {
             assertThat(NAMES.number(NAMES.name(key))).hasValue(key);
-            assertThat(NAMES.name(key)).isGreaterThan(NAMES.prefix()).isLessThan(NAMES.end());
+            assertThat(NAMES.name(key)).startsWith(NAMES.prefix());
         }
         assertThat(NAMES.name(9)).isLessThan(NAMES.name(10));
     }

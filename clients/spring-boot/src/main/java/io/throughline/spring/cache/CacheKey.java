@@ -1,8 +1,10 @@
 package io.throughline.spring.cache;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -28,9 +30,7 @@ final class CacheKey {
     /** @param key a parameter, what {@link #of} made of several, or what {@code key = "…"} says */
     static String text(String cache, Object key) {
         if (key instanceof SimpleKey several) {
-            // An application's own CachingConfigurer leaves Spring's key generator in place, whose key has no getter.
-            Object parameters = new DirectFieldAccessor(several).getPropertyValue("params");
-            return text(cache, Arrays.asList((Object[]) Objects.requireNonNull(parameters)));
+            return text(cache, parameters(several));
         }
         if (!isReadable(key)) {
             throw new IllegalArgumentException(
@@ -48,6 +48,38 @@ final class CacheKey {
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cache '" + cache + "': no key can be made of " + key, e);
         }
+    }
+
+    /** Returns the key for a map whose key format is {@code any}. Hazelcast tells such keys apart by their serialized bytes. */
+    static Object object(String cache, Object key, SerializedCopies copies) {
+        Object plain = withArrayLists(key instanceof SimpleKey several ? parameters(several) : key);
+        try {
+            // A key that loses a field would share its row with other keys.
+            copies.requireSame("key", plain);
+            return plain;
+        } catch (NotCacheableException e) {
+            throw new IllegalArgumentException(
+                    "cache '" + cache + "': a key of " + key.getClass().getName()
+                            + " cannot be stored as it is (" + e.getMessage()
+                            + "). Name what tells it from others, such as key = \"#order.id\".",
+                    e);
+        }
+    }
+
+    /** Each class of list has its own serialized form, and a method and its eviction may build their keys in different ways. */
+    private static Object withArrayLists(Object key) {
+        if (!(key instanceof Collection<?> several)) {
+            return key;
+        }
+        List<@Nullable Object> list = new ArrayList<>();
+        several.forEach(element -> list.add(element == null ? null : withArrayLists(element)));
+        return list;
+    }
+
+    /** An application's own CachingConfigurer leaves Spring's key generator in place, whose key has no getter. */
+    private static List<Object> parameters(SimpleKey several) {
+        Object parameters = new DirectFieldAccessor(several).getPropertyValue("params");
+        return Arrays.asList((Object[]) Objects.requireNonNull(parameters));
     }
 
     private static boolean isReadable(@Nullable Object key) {

@@ -39,7 +39,12 @@ final class Comparison {
     private Comparison() {}
 
     static Optional<String> difference(@Nullable Object result, @Nullable Object copy) {
-        return Optional.ofNullable(at("result", new Comparison().compare(result, copy)));
+        return difference("result", result, copy);
+    }
+
+    /** @param name the beginning of the path */
+    static Optional<String> difference(String name, @Nullable Object original, @Nullable Object copy) {
+        return Optional.ofNullable(at(name, new Comparison().compare(original, copy)));
     }
 
     @SuppressWarnings("ReferenceEquality")

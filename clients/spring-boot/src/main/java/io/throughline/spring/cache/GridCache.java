@@ -1,8 +1,16 @@
 package io.throughline.spring.cache;
 
+import com.hazelcast.core.HazelcastInstance;
 import io.throughline.client.Decision;
-import io.throughline.client.ResilientMap;
-import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.client.Reading;
+import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientKeyedMap;
+import io.throughline.client.ServedBy;
+import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.WholeMapCalls;
+import io.throughline.mapstore.row.KeyType;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -18,16 +26,45 @@ import org.springframework.cache.support.SimpleValueWrapper;
 final class GridCache implements Cache {
 
     private final String name;
-    private final ResilientMap<Object> map;
+    private final ResilientKeyedMap<Object, Object> map;
+    private final GridMapConfig config;
+    private final @Nullable Duration ttl;
+    private final Supplier<HazelcastInstance> hazelcast;
+    private final KeyType keys;
+    private final SerializedCopies copies;
     private final CacheValue values;
     private final ThreadLocal<@Nullable Caller> currentMethod;
-    private final ConcurrentMap<String, Object> loading = new ConcurrentHashMap<>();
+    private final ConcurrentMap<Object, Object> loading = new ConcurrentHashMap<>();
 
-    GridCache(String name, ResilientMap<Object> map, ValueFormat format, ThreadLocal<@Nullable Caller> currentMethod) {
-        this.name = name;
-        this.map = map;
-        this.values = new CacheValue(name, format);
+    /** @param ttl null if results are permanent */
+    GridCache(
+            ResilientGrid grid,
+            GridMapConfig config,
+            @Nullable Duration ttl,
+            Supplier<HazelcastInstance> hazelcast,
+            SerializedCopies copies,
+            ThreadLocal<@Nullable Caller> currentMethod) {
+        if (config.hasUserTable()) {
+            throw new GridConfigException("The cache '" + config.name()
+                    + "' is a map on a table of yours, and evicting from it would delete your rows."
+                    + " Take it out of throughline.cache.maps.");
+        }
+        this.name = config.name();
+        this.config = config;
+        this.ttl = ttl;
+        this.hazelcast = hazelcast;
+        this.keys = KeyType.of(config.keyFormat());
+        this.map = open(grid, name, keys.javaType());
+        this.copies = copies;
+        this.values = new CacheValue(name, config.valueFormat(), copies);
         this.currentMethod = currentMethod;
+    }
+
+    /** Applications may cast the native cache of a map with text keys to {@code ResilientMap}. */
+    @SuppressWarnings("unchecked") // keyOf returns only keys of that type
+    private static ResilientKeyedMap<Object, Object> open(ResilientGrid grid, String name, Class<?> keyType) {
+        ResilientKeyedMap<?, Object> map = keyType == String.class ? grid.map(name) : grid.map(name, keyType);
+        return (ResilientKeyedMap<Object, Object>) map;
     }
 
     @Override
@@ -36,7 +73,7 @@ final class GridCache implements Cache {
     }
 
     @Override
-    public ResilientMap<Object> getNativeCache() {
+    public ResilientKeyedMap<Object, Object> getNativeCache() {
         return map;
     }
 
@@ -59,12 +96,12 @@ final class GridCache implements Cache {
             return unwrapped(found);
         }
         // Not inside the map's compute, where a loader may not ask for other keys.
-        Object turn = loading.computeIfAbsent(text(key), text -> new Object());
+        Object turn = loading.computeIfAbsent(keyOf(key), absent -> new Object());
         synchronized (turn) {
             try {
                 return unwrapped(load(key, loader, caller));
             } finally {
-                loading.remove(text(key), turn);
+                loading.remove(keyOf(key), turn);
             }
         }
     }
@@ -88,9 +125,8 @@ final class GridCache implements Cache {
     public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
         Caller caller = reader();
         // On a thread of its own, as the method may run in what follows, and the map's threads must not block.
-        return map.getAsync(text(key))
-                .thenApplyAsync(reading -> values.found(reading.value(), caller))
-                .toCompletableFuture();
+        CompletableFuture<Reading<Object>> reading = map.getAsync(keyOf(key)).toCompletableFuture();
+        return reading.handleAsync((done, failure) -> found(reading::join, caller));
     }
 
     @Override
@@ -104,7 +140,7 @@ final class GridCache implements Cache {
 
     private <T> CompletionStage<T> writeAsync(Object key, T result, Caller caller) {
         return values.stored(result, caller)
-                .map(value -> map.putAsync(text(key), value).thenApplyAsync(done -> result))
+                .map(value -> storeAsync(keyOf(key), value).thenApplyAsync(done -> result))
                 .orElseGet(() -> CompletableFuture.completedFuture(result));
     }
 
@@ -116,7 +152,7 @@ final class GridCache implements Cache {
     private void write(Object key, @Nullable Object result, Caller caller) {
         Optional<Object> value = values.stored(result, caller);
         if (value.isPresent()) {
-            map.put(text(key), value.get());
+            store(keyOf(key), value.get());
         } else if (caller.replaces()) {
             // Otherwise the result that this one should replace would be served for ever.
             evict(key);
@@ -129,37 +165,78 @@ final class GridCache implements Cache {
         if (value.isEmpty()) {
             return get(key);
         }
-        Decision<Object> decision = map.putIfAbsent(text(key), value.get());
-        if (decision.applied()) {
-            return null;
+        ValueWrapper present;
+        try {
+            Decision<Object> decision = ttl == null
+                    ? map.putIfAbsent(keyOf(key), value.get())
+                    : map.putIfAbsent(keyOf(key), value.get(), ttl);
+            if (decision.applied()) {
+                return null;
+            }
+            present = values.found(decision.current(), reader());
+        } catch (RuntimeException failure) {
+            present = values.notFound(failure, reader());
         }
-        ValueWrapper present = values.found(decision.current(), reader());
         if (present == null) {
             // A row that cannot be read counts as absent, and null tells the caller that its result was stored.
-            map.put(text(key), value.get());
+            store(keyOf(key), value.get());
         }
         return present;
     }
 
+    private ServedBy store(Object key, Object value) {
+        return ttl == null ? map.put(key, value) : map.put(key, value, ttl);
+    }
+
+    private CompletionStage<ServedBy> storeAsync(Object key, Object value) {
+        return ttl == null ? map.putAsync(key, value) : map.putAsync(key, value, ttl);
+    }
+
     @Override
     public void evict(Object key) {
-        map.remove(text(key));
+        map.remove(keyOf(key));
     }
 
-    /** There is no such thing: a map's {@code clear} leaves the rows of what isn't in memory. */
+    /** Needs the members, as it has no fallback. Spring's {@code invalidate} calls this too. */
     @Override
     public void clear() {
-        throw new UnsupportedOperationException(
-                "cache '" + name + "' can't be cleared as a whole (allEntries = true). Evict"
-                        + " the keys; or delete the rows by SQL on each shard, which is seen when the maps' time to live has passed.");
+        // Otherwise the map's clear would leave the rows of all results that are not in memory.
+        if (config.wholeMapCalls() != WholeMapCalls.STORED) {
+            throw new UnsupportedOperationException("cache '" + name
+                    + "' can't be cleared as a whole (allEntries = true). Set whole-map-calls: stored for its map in"
+                    + " throughline.yaml, or evict the keys.");
+        }
+        hazelcast.get().getMap(name).clear();
     }
 
-    private String text(Object key) {
-        return CacheKey.text(name, key);
+    private Object keyOf(Object key) {
+        if (keys.isSerialized()) {
+            return CacheKey.object(name, key, copies);
+        }
+        // Going through the text lets a method with an int parameter use a map with long keys.
+        String text = CacheKey.text(name, key);
+        try {
+            Object parsed = keys.parse(text);
+            if (!keys.print(parsed).equals(text)) {
+                throw new IllegalArgumentException(
+                        "the key '" + text + "' would share its entry with " + parsed + ". Use a map with text keys");
+            }
+            return parsed;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("cache '" + name + "': " + e.getMessage(), e);
+        }
     }
 
     private @Nullable ValueWrapper read(Object key, Caller caller) {
-        return values.found(map.get(text(key)).value(), caller);
+        return found(() -> map.get(keyOf(key)), caller);
+    }
+
+    private @Nullable ValueWrapper found(Supplier<Reading<Object>> reading, Caller caller) {
+        try {
+            return values.found(reading.get().value(), caller);
+        } catch (RuntimeException failure) {
+            return values.notFound(failure, caller);
+        }
     }
 
     private Caller reader() {

@@ -1,5 +1,6 @@
 package io.throughline.spring.cache;
 
+import com.hazelcast.core.HazelcastInstance;
 import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.spring.ThroughlineAutoConfiguration;
@@ -24,6 +25,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Caches for {@code @EnableCaching}, where {@code throughline.cache.maps} names any; else they are left to Boot. */
 @AutoConfiguration(
@@ -37,11 +39,16 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 public class GridCacheAutoConfiguration {
 
     @Bean
-    GridCacheManager cacheManager(ResilientGrid grid, ThroughlineProperties properties) {
+    GridCacheManager cacheManager(
+            ResilientGrid grid, ThroughlineProperties properties, ObjectProvider<HazelcastInstance> hazelcast) {
         return new GridCacheManager(
                 grid,
                 new GridConfigReader().read(properties.file()),
-                properties.cache().maps());
+                properties.cache().maps(),
+                new CacheTimes(
+                        properties.cache().defaultTimeToLive(),
+                        properties.cache().timeToLive()),
+                SingletonSupplier.of(hazelcast::getObject)::obtain);
     }
 
     /** Keys and results need more than a cache manager is told: all parameters, and what the method returns. */

@@ -16,7 +16,7 @@ record TypedCacheResolver(GridCacheManager caches, CacheResolver resolver) imple
     }
 
     private Cache typed(Cache cache, CacheOperationInvocationContext<?> call) {
-        return cache instanceof MethodCache || caches.getCache(cache.getName()) == null
+        return cache instanceof MethodCache || !caches.serves(cache.getName())
                 ? cache
                 : new MethodCache(cache, caches.currentMethod(), Caller.of(call));
     }

@@ -1,0 +1,256 @@
+"""Maps on a user's own tables. They have a small grid to themselves, because a table must exist before the members start."""
+
+import json
+import os
+import subprocess
+import uuid
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import count
+from pathlib import Path
+
+import psycopg
+import pytest
+import throughline
+from grid_under_test import GridUnderTest
+from hazelcast import HazelcastClient
+from hazelcast.core import HazelcastJsonValue
+from hazelcast.errors import HazelcastError
+from hazelcast.serialization.api import CompactSerializer
+from throughline import RefusedError, ServedBy, SettingsError, UnknownOutcomeError
+from throughline.attempt import AttemptEnvelope
+from throughline.operation import Verb
+from throughline.sending import Sending
+from throughline.statements import Kind
+
+SHARD = "shard-2"
+
+TABLES = """
+CREATE TABLE customers (
+    id bigint PRIMARY KEY, name text NOT NULL, email text UNIQUE, "100% sure?" numeric CHECK ("100% sure?" >= 0),
+    seen timestamptz, shout text GENERATED ALWAYS AS (upper(name)) STORED, secret text);
+CREATE TABLE "Odd %s {table}?" (number serial PRIMARY KEY, code varchar(3) UNIQUE, waits interval[]);
+CREATE TABLE tickets (id serial PRIMARY KEY, title text);
+CREATE TABLE devices (id uuid PRIMARY KEY, name text);
+CREATE VIEW names AS SELECT id, name FROM customers;
+CREATE TABLE records (id integer PRIMARY KEY, name text, visits integer DEFAULT 1);
+CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TRIGGER skip BEFORE DELETE ON devices FOR EACH ROW EXECUTE FUNCTION skip();
+GRANT ALL ON ALL TABLES IN SCHEMA public TO throughline;
+GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO throughline;
+GRANT USAGE ON SCHEMA public TO throughline;
+ALTER ROLE throughline SET TimeZone = 'Asia/Tokyo'"""
+
+MAPS = f"""\
+  customers:
+    table: Customers
+    shard: {SHARD}
+    value-format: json
+    columns: {{"100% sure?": {{field: share}}, secret: {{omit: true}}}}
+  odd: {{table: 'public."Odd %s {{table}}?"', shard: {SHARD}, value-format: json, key-column: code}}
+  tickets: {{table: tickets, shard: {SHARD}, value-format: json}}
+  devices: {{table: devices, shard: {SHARD}, value-format: json}}
+  names: {{table: names, shard: {SHARD}, value-format: json, key-column: id}}
+  records: {{table: records, shard: {SHARD}, value-format: columns}}
+"""
+
+_KEYS = count(1000)
+
+
+@pytest.fixture(scope="module")
+def shop() -> Iterator[GridUnderTest]:
+    directory = Path(__file__).resolve().parents[1] / "target" / "tables-grid"
+
+    def run(*arguments: str) -> None:
+        environment = {**os.environ, "GRID_JVM_OPTIONS": "-XX:TieredStopAtLevel=1"}
+        subprocess.run([os.environ["GRID_COMMAND"], *arguments, "--dir", directory], check=True, env=environment)
+
+    if directory.exists():
+        run("destroy", "--yes")  # A killed run has left it behind.
+    file = directory / "config" / "throughline.yaml"
+    file.parent.mkdir(parents=True)
+    file.write_text(
+        "# --- Written by ./grid up at each start:\n# --- From here on it is yours.\nmaps:\n  kv: {value-format: text}\n"
+    )
+    up = ("up", "--detach", "--members", "1", "--shards", "2")
+    try:
+        run(*up)
+        with GridUnderTest.of(directory).superuser(SHARD) as connection:
+            connection.execute(TABLES)
+        run("down")
+        file.write_text(file.read_text() + MAPS)
+        run(*up)
+        yield GridUnderTest.of(directory)
+    finally:
+        run("destroy", "--yes")
+
+
+@pytest.fixture
+def resilient(shop: GridUnderTest) -> Iterator[throughline.ResilientGrid]:
+    """Its client outlasts a stalled member."""
+    with throughline.connect(shop.settings_file, shop.members, heartbeat_timeout=600) as resilient:
+        yield resilient
+
+
+@pytest.fixture
+def database(shop: GridUnderTest) -> Iterator[psycopg.Connection]:
+    with shop.connect(SHARD) as connection:
+        yield connection
+
+
+@pytest.fixture
+def key() -> int:
+    return next(_KEYS)
+
+
+def value(**fields: object) -> HazelcastJsonValue:
+    return HazelcastJsonValue(json.dumps(fields))
+
+
+def name_in(database: psycopg.Connection, key: int) -> str | None:
+    return database.execute("SELECT (SELECT name FROM customers WHERE id = %s)", [key]).fetchone()[0]
+
+
+def test_the_stock_client_reads_and_writes_rows(resilient, database):
+    plain = resilient.hazelcast.get_map("tickets").blocking()
+    (key,) = database.execute("INSERT INTO tickets (title) VALUES ('open') RETURNING id").fetchone()
+
+    assert plain.get(key).loads() == {"id": key, "title": "open"}
+    plain.put(key, value(title="closed"))
+
+    assert database.execute("SELECT title FROM tickets WHERE id = %s", [key]).fetchone() == ("closed",)
+
+
+def test_a_put_and_a_get_reach_the_row(resilient, database, key):
+    customers = resilient.map("customers")
+    customers.put(key, value(id=key, name="Ada"))
+    assert name_in(database, key) == "Ada"
+    assert customers.get(key).value.loads()["name"] == "Ada"
+
+
+def test_without_the_member_every_key_goes_to_the_tables_shard(shop, resilient, database):
+    customers = resilient.map("customers")
+    keys = [next(_KEYS) for _ in range(12)]
+    written = HazelcastJsonValue('{"name": "Ada", "share": 0.10000000000000000001, "seen": "2026-01-31T13:30:00+01:00", "shout": ""}')
+
+    with shop.stalled(shop.members[0]):
+        assert customers.put_all(dict.fromkeys(keys, written)) == dict.fromkeys(keys, ServedBy.SHARD)
+        readings = customers.get_all(keys)
+
+    for key in keys:
+        assert name_in(database, key) == "Ada"
+        assert readings[key].value.to_string() == (
+            f'{{"id":{key},"name":"Ada","email":null,"share":0.10000000000000000001,"seen":"2026-01-31T12:30:00+00:00","shout":"ADA"}}'
+        )
+
+
+def test_a_late_attempt_is_refused_after_a_fallback(resilient, database, key):
+    operations = resilient.map("customers")._operations
+    route = operations._route(Verb.PUT, key)
+    write = operations._write(route, Kind.PUT, '{"name": "direct"}')
+    # The deadline is still ahead when the attempt arrives, so only the key's guard can refuse it.
+    sent = route.shard.attempt(42, seconds=40)
+    assert route.shard.write(write, sent, Sending(), route.shard.patience(route.operation)).applied
+
+    with pytest.raises(HazelcastError, match="ATTEMPT_OVERTAKEN"):
+        operations._cache.set(key, AttemptEnvelope(sent.attempt, value(name="late")), 0).result()
+
+    assert name_in(database, key) == "direct"
+
+
+def test_conditions_are_decided_by_the_row(resilient, database, key):
+    customers = resilient.map("customers")
+    assert customers.put_if_absent(key, value(name="Ada", share=1)).applied
+    row = customers.put_if_absent(key, value(name="Grace")).current
+    assert not customers.replace(key, value(name="other"), value(name="Grace")).applied
+    assert customers.replace(key, row, value()).applied
+    assert customers.replace(key, row, value(name="Grace")).applied
+    assert customers.replace(key, row, value(name="Edsger")).current.loads() == {**row.loads(), "name": "Grace", "shout": "GRACE"}
+
+    customers.remove(key)
+
+    assert name_in(database, key) is None
+    assert customers.get(key).value is None
+
+
+def test_a_violation_is_refused(resilient, database, key):
+    customers = resilient.map("customers")
+    customers.put_if_absent(next(_KEYS), value(name="Ada", email="ada@example.com"))
+    for state, fields in (("23514", {"share": -1}), ("23505", {"email": "ada@example.com"})):
+        with pytest.raises(RefusedError, match=state):
+            customers.put_if_absent(key, value(name="Grace", **fields))
+    # If the member is slow, the put falls back, and the client cannot know what the member will do.
+    with pytest.raises((RefusedError, UnknownOutcomeError), match="DATABASE_REFUSED"):
+        customers.put(key, value(name=None))
+    assert name_in(database, key) is None
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("[]", "not a JSON object"),
+        ('{"secret": "x"}', "has no column"),
+        ('{"name": "a", "name": "b"}', "twice"),
+        ('{"name": "a", "id": 0}', "must be the key"),
+        ('{"name": "a", "seen": "2026-01-31T13:30:00"}', "with an offset"),
+    ],
+)
+def test_what_postgresql_would_misread_is_refused(resilient, key, text, words):
+    with pytest.raises(RefusedError, match=words):
+        resilient.map("customers").put_if_absent(key, HazelcastJsonValue(text))
+
+
+def test_odd_names_and_a_key_column_of_text(resilient):
+    odd = resilient.map("odd")
+    assert odd.put_if_absent("abc", value(waits=["1 day"])).applied
+    assert odd.put_if_absent("abc", value()).current.loads() == {"number": 1, "code": "abc", "waits": ["1 day"]}
+    with pytest.raises(RefusedError, match="KEY_INVALID"):
+        odd.put("abc ", value())
+
+
+def test_a_write_that_a_trigger_skips_is_reported(resilient):
+    devices, key = resilient.map("devices"), uuid.uuid4()
+    assert devices.put_if_absent(key, value(id=str(key), name="phone")).applied
+    with pytest.raises(UnknownOutcomeError, match="WRITE_ALTERED"):
+        devices.remove(key)
+
+
+def test_what_the_table_or_the_map_does_not_allow_is_refused(resilient, key):
+    with pytest.raises(RefusedError, match="from a sequence"):
+        resilient.map("tickets").put_if_absent(key, value(title="new"))
+    with pytest.raises(RefusedError, match="read-only"):
+        resilient.map("names").remove(key)
+    with pytest.raises(SettingsError, match="value-format columns"):
+        resilient.map("records")
+
+
+@dataclass
+class Record:
+    name: str
+    visits: int | None = None
+
+
+class RecordSerializer(CompactSerializer):
+    def read(self, reader):
+        return Record(reader.read_string("name"), reader.read_nullable_int32("visits"))
+
+    def write(self, writer, obj):
+        writer.write_string("name", obj.name)
+
+    def get_type_name(self):
+        return "records"
+
+    def get_class(self):
+        return Record
+
+
+def test_a_plain_client_reads_and_writes_compact_records(shop):
+    client = HazelcastClient(
+        cluster_name="throughline", cluster_members=shop.members, compact_serializers=[RecordSerializer()]
+    )
+    try:
+        records = client.get_map("records").blocking()
+        records.set(1, Record("Ada"))
+        assert records.get(1) == Record("Ada", 1)
+    finally:
+        client.shutdown()

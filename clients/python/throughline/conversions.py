@@ -1,0 +1,38 @@
+"""Converts between the application's objects and the columns of one map."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hazelcast.serialization.data import Data
+
+from throughline.rows import Column, Key, KeyType, ValueType
+from throughline.serialization import Serialization
+from throughline.settings import KeyFormat, MapSettings, ValueFormat
+
+
+class Conversions:
+    """Its methods raise InvalidRow, and Hazelcast's errors about Compact schemas (see Serialization). Thread-safe."""
+
+    def __init__(self, settings: MapSettings, serialization: Serialization):
+        self.keys = KeyType.of(settings)
+        self.values = ValueType.of(settings)
+        self._serialization = serialization
+        self._any_keys = settings.key_format is KeyFormat.ANY
+        self._any_values = settings.value_format is ValueFormat.ANY
+
+    def key_column(self, key: object) -> Key:
+        return self.keys.column(self._serialization.key(key) if self._any_keys else key)
+
+    def value_column(self, value: object) -> Column:
+        return self.values.column(self._serialization.value(value) if self._any_values else value)
+
+    def from_column(self, column: Column | None) -> Any:
+        if column is None:
+            return None
+        value = self.values.value(column)
+        return self._serialization.deserialize(value) if isinstance(value, Data) else value
+
+    def from_cache(self, data: Data | None) -> Any:
+        value = self._serialization.deserialize(data)
+        return value if value is None or self._any_values else self.values.value(value)

@@ -1,0 +1,134 @@
+"""Looks a user's table up in its shard's catalog, as UserTableCatalog.java does.
+
+Members judge whether a table fits, and do not start if it does not. The client only refuses a key that could reach the wrong row.
+"""
+
+from __future__ import annotations
+
+import re
+import time
+from dataclasses import replace
+from typing import Any
+
+import psycopg
+from psycopg.rows import namedtuple_row
+
+from throughline.connection import ShardConnection
+from throughline.errors import SettingsError
+from throughline.server import Server
+from throughline.settings import KeyFormat, MapSettings, Settings
+from throughline.table_settings import UserTable
+from throughline.table_shape import TableColumn, TableShape, quoted
+
+_PAUSE_SECONDS = 0.5
+
+_PART = r'("(?:[^"]|"")+"|[^".]+)'
+_NAME = re.compile(rf"(?:{_PART}\.)?{_PART}")
+
+_RELATION = """
+SELECT class.oid, nspname, relname, relkind IN ('v', 'm')
+FROM pg_class AS class JOIN pg_namespace AS schema ON schema.oid = relnamespace,
+    (VALUES (%s::text[], %s::text[])) AS given (schemas, tables)
+WHERE nspname = ANY (schemas) AND relname = ANY (tables) AND relkind IN ('r', 'p', 'v', 'm')
+ORDER BY array_position(schemas, nspname::text), array_position(tables, relname::text) LIMIT 1"""
+
+# The recursion leads from a column's type through its domains and at most one array to a base type.
+_ATTRIBUTES = """
+WITH RECURSIVE own AS (SELECT * FROM pg_attribute WHERE attrelid = %s::oid AND attnum > 0 AND NOT attisdropped),
+step (number, type, modifier, in_array, depth) AS (
+    SELECT attnum, atttypid, atttypmod, false, 0 FROM own
+    UNION ALL
+    SELECT number, CASE typtype WHEN 'd' THEN typbasetype ELSE typelem END, greatest(modifier, typtypmod),
+        in_array OR typtype <> 'd', depth + 1
+    FROM step JOIN pg_type ON oid = type
+    WHERE typtype = 'd' OR (typcategory = 'A' AND typstorage <> 'p' AND NOT in_array))
+SELECT DISTINCT ON (attnum) attname AS name,
+    CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END AS kind, in_array,
+    CASE WHEN typname = 'varchar' THEN greatest(modifier - 4, 0) ELSE 0 END AS length,
+    attgenerated <> '' OR attidentity = 'a' AS computed,
+    attidentity <> '' OR EXISTS (
+        SELECT FROM pg_attrdef AS fallback JOIN pg_depend ON classid = 'pg_attrdef'::regclass AND objid = fallback.oid
+        JOIN pg_class AS sequence ON refclassid = 'pg_class'::regclass AND sequence.oid = refobjid AND sequence.relkind = 'S'
+        WHERE adrelid = attrelid AND adnum = attnum) AS from_sequence,
+    coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true) AS deterministic,
+    EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
+        AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum) AS is_unique,
+    EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)) AS is_primary
+FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
+ORDER BY attnum, depth DESC"""
+
+_KEY_FORMATS = {
+    "int2": KeyFormat.INTEGER,
+    "int4": KeyFormat.INTEGER,
+    "int8": KeyFormat.LONG,
+    "text": KeyFormat.TEXT,
+    "varchar": KeyFormat.TEXT,
+    "uuid": KeyFormat.UUID,
+}
+_DOCUMENTS = {"json", "jsonb"}
+_KINDS = {*_KEY_FORMATS, *_DOCUMENTS, "bool", "float4", "float8", "numeric", "bytea", "date", "time", "timestamp", "timestamptz"}
+
+
+def look_up(settings: Settings, map: MapSettings, table: UserTable) -> MapSettings:
+    """Returns the map with its shape and its key format. It waits up to connections.start-timeout, and raises SettingsError."""
+    where = f"{settings.file}: maps.{map.name}"
+    if table.has_records:
+        raise SettingsError(
+            f"{where} has value-format columns, which the resilient map does not support. Use the plain map, or value-format json."
+        )
+    primary = Server(settings, table.shard, settings.shards[table.shard], "read-write", settings.socket_timeout)
+    until = time.monotonic() + settings.start_timeout
+    while True:
+        try:
+            with ShardConnection.connect(server=primary) as connection:
+                return _completed(connection, map, table, where)
+        except psycopg.Error as failure:
+            if time.monotonic() > until:
+                raise SettingsError(
+                    f"{where}: {table.shard} has not described the table {table.name} within {settings.start_timeout:g} s"
+                    f" (connections.start-timeout): {str(failure).strip()}"
+                ) from failure
+        time.sleep(_PAUSE_SECONDS)
+
+
+def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, where: str) -> MapSettings:
+    parts = _NAME.fullmatch(table.name)
+    relation = parts and connection.execute(_RELATION, [_spellings(part) for part in parts.groups("public")]).fetchone()
+    if not relation:
+        raise SettingsError(f"{where}: {table.shard} has no table {table.name}. Name the table as the members do.")
+    oid, schema, name, is_view = relation
+    attributes: list[Any] = connection.cursor(row_factory=namedtuple_row).execute(_ATTRIBUTES, [oid]).fetchall()
+    keys = [each for each in attributes if (each.name == table.key_column if table.key_column else each.is_primary)]
+    if len(keys) != 1 or not _can_be_key(keys[0], is_view):
+        raise SettingsError(
+            f"{where}: the key of {table.name} must be one unique column of type smallint, integer, bigint, uuid, text or varchar,"
+            " with a deterministic collation. Set key-column as the members do."
+        )
+    (key,) = keys
+    shape = TableShape(
+        name=f"{quoted(schema)}.{quoted(name)}",
+        key=key.name,
+        longest_key=key.length,
+        inserts_keys=table.allow_inserts or not key.from_sequence,
+        read_only=table.read_only or is_view,
+        columns=tuple(_column(each, table, each is key) for each in attributes if not table.rule_of(each.name).omit),
+    )
+    return replace(map, key_format=_KEY_FORMATS[key.kind], shape=shape)
+
+
+def _spellings(part: str) -> list[str]:
+    """SQL reads a name without quotes in lower case. A name that exists only with its capitals is accepted too."""
+    return [part[1:-1].replace('""', '"')] if part.startswith('"') else [part.lower(), part]
+
+
+def _can_be_key(attribute: Any, is_view: bool) -> bool:
+    return attribute.kind in _KEY_FORMATS and not attribute.in_array and attribute.deterministic and (attribute.is_unique or is_view)
+
+
+def _column(attribute: Any, table: UserTable, is_key: bool) -> TableColumn:
+    rule = table.rule_of(attribute.name)
+    writable = not (is_key or attribute.computed or rule.read_only)
+    if attribute.in_array and attribute.kind in _DOCUMENTS:
+        # In JSON, the arrays inside an array of documents could not be told from its own dimensions.
+        return TableColumn(attribute.name, rule.field, "", False, writable)
+    return TableColumn(attribute.name, rule.field, attribute.kind if attribute.kind in _KINDS else "", attribute.in_array, writable)

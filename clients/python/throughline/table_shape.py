@@ -1,0 +1,42 @@
+"""One of the user's own tables, as PostgreSQL's catalog and throughline.yaml describe it together."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class TableColumn:
+    """Attributes:
+    field: the column's name in values.
+    kind: the name of the base type, for an array that of its elements. It is empty if values travel as PostgreSQL's text.
+    writable: whether a put writes the column. The key column is written from the key instead.
+    """
+
+    name: str
+    field: str
+    kind: str
+    array: bool
+    writable: bool
+
+
+@dataclass(frozen=True)
+class TableShape:
+    """Attributes:
+    name: the table with its schema, as it stands in SQL.
+    key: the name of the key column.
+    longest_key: the most characters that the key column takes, or 0 if it has no such limit.
+    inserts_keys: False if a put must not insert a row, because a sequence makes the keys.
+    columns: those that values have, in the table's order.
+    """
+
+    name: str
+    key: str
+    longest_key: int
+    inserts_keys: bool
+    read_only: bool
+    columns: tuple[TableColumn, ...]
+
+
+def quoted(identifier: str) -> str:
+    return '"' + identifier.replace('"', '""') + '"'

@@ -1,0 +1,137 @@
+"""The SQL on one of the user's own tables. UserStatements.java explains it, and clients/vectors/table-statements.json keeps both equal.
+
+A write takes three statements. The first locks the key's row in throughline.row_guard and admits the write. The second writes the
+user's row if it was admitted. The third lets the guard remember the write if the row has taken it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from throughline.table_shape import TableColumn, TableShape, quoted
+
+# Milliseconds since 1970 on the shard's clock.
+NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
+
+_GUARDS = "throughline.row_guard AS row"
+
+# They could undo the write, so they run before the row is looked at.
+_DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE"
+
+
+class TableStatements:
+    """The texts are for psycopg, so a percent sign in a name is doubled."""
+
+    def __init__(self, shape: TableShape, key_type: str):
+        self._shape = shape
+        self._key_type = key_type
+        self._name = shape.name.replace("%", "%%")
+        self.name_literal = ("E'" if "\\" in self._name else "'") + self._name.replace("\\", "\\\\").replace("'", "''") + "'"
+        self._table = f"{self._name} AS target"
+        self._key = f"target.{_identifier(shape.key)}"
+        self._keys = f"%(keys)s::{key_type}[]"
+        self._batch = f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
+        self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
+        self._admitted = f"(SELECT row.admitted[2] FROM {_GUARDS} WHERE {self._is_guard}) IS NOT NULL"
+        fields = ", ".join(f"{_readable(column)} AS {_identifier(column.field)}" for column in shape.columns)
+        self._document = f"(SELECT row_to_json(fields.*)::text FROM (SELECT {fields}) AS fields)"
+        self._source = f"""(SELECT batch.key, json_populate_record(ROW((NULL::{self._name}).*)::{self._name}, batch.document::json)
+            AS fields FROM {self._batch} WHERE {self._admitted} OFFSET 0) AS source"""
+
+    def read(self) -> str:
+        return f"""SELECT {self._key}::{self._key_type} AS key, {self._document} AS value
+            FROM {self._table} WHERE {self._key} = ANY ({self._keys})"""
+
+    def locker(self) -> str:
+        return f"SELECT target.xmax::text FROM {self._table} WHERE {self._key} = ANY ({self._keys})"
+
+    def seal(self) -> str:
+        return f"""INSERT INTO {_GUARDS} (table_name, key, not_before, written_at)
+            SELECT {self.name_literal}, %(key_text)s, given.deadline - 1, clock_timestamp()
+            FROM (VALUES (%(deadline)s::bigint)) AS given (deadline)
+            WHERE given.deadline <= {NOW} + %(max_skew)s
+            ON CONFLICT (table_name, key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
+            WHERE row.not_before < excluded.not_before"""
+
+    def admit(self) -> str:
+        """Guards are kept for at least a minute, so an older write may have lost its guard."""
+        return f"""INSERT INTO {_GUARDS} (table_name, key, admitted, written_at)
+            SELECT {self.name_literal}, batch.key::text, ARRAY[batch.id, batch.deadline], clock_timestamp()
+            FROM unnest({self._keys}, %(deadlines)s::bigint[], %(ids)s::bigint[]) AS batch (key, deadline, id)
+            WHERE batch.deadline BETWEEN {NOW} - 60000 AND {NOW} + %(max_skew)s
+                AND current_setting('throughline.may_write', true) = 'true'
+            ON CONFLICT (table_name, key) DO UPDATE SET admitted = excluded.admitted, written_at = excluded.written_at
+            WHERE row.not_before < excluded.admitted[2] AND (row.attempts IS NULL OR excluded.admitted[1] <> ALL (row.attempts))
+                AND coalesce(row.attempts[8], 0) < %(forgotten_from)s"""
+
+    def put(self, columns: Sequence[str]) -> list[str]:
+        names, values = self._inserted(columns)
+        merge = f"""MERGE INTO {self._table} USING {self._source}
+            ON {self._key} = source.key AND {self._key} = ANY ({self._keys})
+            WHEN MATCHED THEN {"UPDATE " + _assignments(columns) if columns else "DO NOTHING"}
+            WHEN NOT MATCHED THEN INSERT {names} VALUES ({values})"""
+        # A trigger may skip an update that changes nothing.
+        unchanged = "row_to_json(json_populate_record(target.*, batch.document::json))::text = row_to_json(target.*)::text"
+        taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {unchanged})")
+        return [merge, _DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
+
+    def remove(self) -> list[str]:
+        delete = f"""DELETE FROM {self._table}
+            WHERE {self._key} = ANY (ARRAY(SELECT batch.key FROM unnest({self._keys}) AS batch (key) WHERE {self._admitted}))"""
+        return [delete, _DEFERRED_TRIGGERS, self._remember("NOT " + self._has_row("")), _DEFERRED_TRIGGERS]
+
+    def put_if_absent(self, columns: Sequence[str]) -> list[str]:
+        names, values = self._inserted(columns)
+        return self._remember_if_returned(f"""INSERT INTO {self._table} {names} SELECT {values} FROM {self._source}
+            WHERE NOT EXISTS (SELECT FROM {self._table} WHERE {self._key} = source.key OFFSET 0)
+            ON CONFLICT ({_identifier(self._shape.key)}) DO NOTHING RETURNING {self._key} AS key""")
+
+    def replace(self, columns: Sequence[str]) -> list[str]:
+        matching = f"""{self._source}
+            WHERE {self._key} = source.key AND {self._key} = ANY ({self._keys}) AND {self._document} = %(expected)s"""
+        if not columns:
+            return self._remember_if_returned(f"SELECT source.key FROM {self._table}, {matching}")
+        return self._remember_if_returned(f"UPDATE {self._table} {_assignments(columns)} FROM {matching} RETURNING {self._key} AS key")
+
+    def outcome(self) -> str:
+        return f"""SELECT batch.id = ANY (coalesce(row.attempts, '{{}}')), coalesce(row.not_before, 0),
+                (SELECT {self._document} FROM {self._table} WHERE {self._key} = batch.key), row.attempts, {NOW}
+            FROM unnest({self._keys}, %(ids)s::bigint[]) AS batch (key, id)
+            LEFT JOIN LATERAL (SELECT * FROM {_GUARDS} WHERE {self._is_guard} OFFSET 0) AS row ON true"""
+
+    def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
+        names = ", ".join(_identifier(name) for name in (self._shape.key, *columns))
+        key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
+        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([key, *(_field(name) for name in columns)])
+
+    def _has_row(self, further: str) -> str:
+        return f"EXISTS (SELECT FROM {self._table} WHERE {self._key} = batch.key{further} OFFSET 0)"
+
+    def _remember_if_returned(self, write: str) -> list[str]:
+        returned = "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)"
+        return [f"WITH throughline_written AS ({write}) {self._remember(returned)}", _DEFERRED_TRIGGERS]
+
+    def _remember(self, taken: str) -> str:
+        return f"""UPDATE {_GUARDS} SET admitted = CASE WHEN NOT batch.taken THEN row.admitted[1:1] END,
+                attempts = CASE WHEN batch.taken THEN (ARRAY[row.admitted[1], {NOW}] || row.attempts)[1:8] ELSE row.attempts END,
+                not_before = CASE WHEN batch.taken THEN row.admitted[2] ELSE row.not_before END
+            FROM (SELECT batch.key, {taken} AS taken FROM {self._batch} OFFSET 0) AS batch
+            WHERE {self._is_guard} AND row.key = ANY ({self._keys}::text[]) AND row.admitted[2] IS NOT NULL"""
+
+
+def _identifier(name: str) -> str:
+    return quoted(name).replace("%", "%%")
+
+
+def _readable(column: TableColumn) -> str:
+    """An extension may give its type a JSON form that PostgreSQL cannot read back."""
+    cast = "" if column.kind else "::text[]" if column.array else "::text"
+    return f"target.{_identifier(column.name)}{cast}"
+
+
+def _field(column: str) -> str:
+    return f"(source.fields).{_identifier(column)}"
+
+
+def _assignments(columns: Sequence[str]) -> str:
+    return "SET " + ", ".join(f"{_identifier(name)} = {_field(name)}" for name in columns)

@@ -1,0 +1,90 @@
+package io.throughline.spring;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.hazelcast.core.HazelcastInstance;
+import java.sql.SQLException;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Caches with a time to live, and caches that can be cleared. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class ExpiringCachesContract {
+
+    @EnableAutoConfiguration
+    static class Application {}
+
+    private final GridOfOne grid;
+    private final ConfigurableApplicationContext application;
+
+    ExpiringCachesContract(GridOfOne grid) {
+        this.grid = grid;
+        this.application = grid.run(
+                Application.class,
+                "--throughline.cache.maps=codes-*,words",
+                "--throughline.cache.default-time-to-live=1h",
+                "--throughline.cache.time-to-live[codes-long*]=2h",
+                "--throughline.cache.time-to-live.codes-longest=3h",
+                "--throughline.cache.time-to-live.codes-kept=0",
+                "--throughline.cache.time-to-live.words=0");
+    }
+
+    @AfterAll
+    void close() {
+        application.close();
+    }
+
+    private Cache cache(String name) {
+        return Objects.requireNonNull(application.getBean(CacheManager.class).getCache(name));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"codes-any, 60", "codes-longer, 120", "codes-longest, 180", "codes-kept, never"})
+    void every_way_of_storing_a_result_gives_it_the_time_of_its_cache(String name, String minutes) throws SQLException {
+        cache(name).put("put", 1);
+        cache(name).putIfAbsent("absent", 2);
+        cache(name).get("loaded", () -> 3);
+        cache(name).retrieve("retrieved", () -> completedFuture(4)).join();
+
+        assertThat(grid.one("""
+                        SELECT string_agg(coalesce(round(extract(epoch FROM expires_at - written_at) / 60)::text, 'never'), ' ')
+                        FROM codes.entries WHERE map = ?""", name).split(" ")).containsExactly(minutes, minutes, minutes, minutes);
+    }
+
+    @Test
+    void clearing_a_cache_also_removes_the_results_that_have_left_memory() {
+        cache("codes-cleared").put("a", 1);
+        cache("codes-beside").put("a", 2);
+        application.getBean(HazelcastInstance.class).getMap("codes-cleared").evictAll();
+
+        cache("codes-cleared").invalidate();
+
+        assertThat(cache("codes-cleared").get("a")).isNull();
+        assertThat(cache("codes-beside").get("a", Integer.class)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "words, time-to-live.words=1h, Set entry-ttl: row",
+        "tr*, default-time-to-live=1h, the cache 'trips-*'",
+        "codes-*, time-to-live.code=1h, names no cache",
+        "codes-*, time-to-live.codes-a=-1s, is negative"
+    })
+    void a_time_that_cannot_be_kept_stops_the_start(String maps, String property, String reason) {
+        assertThatThrownBy(() -> grid.run(
+                        Application.class, "--throughline.cache.maps=" + maps, "--throughline.cache." + property))
+                .isInstanceOf(RuntimeException.class);
+
+        assertThat(ReportedFailure.take()).contains(reason);
+    }
+}

@@ -1,0 +1,21 @@
+package io.throughline.spring;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+@AnalyzeClasses(packages = "io.throughline.spring", importOptions = DoNotIncludeTests.class)
+class HazelcastInternalsTest {
+
+    /** The starter reaches Hazelcast's internals through mapstore only. */
+    @ArchTest
+    static final ArchRule only_one_package_uses_the_internals_of_hazelcast = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.throughline.mapstore.hazelcast..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("com.hazelcast..impl..", "com.hazelcast.internal..");
+}

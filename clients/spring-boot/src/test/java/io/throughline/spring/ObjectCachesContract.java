@@ -1,0 +1,213 @@
+package io.throughline.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import io.throughline.client.ResilientGrid;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
+import java.io.Serializable;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+
+/** Caches on maps that come by the pattern {@code trips-*}, whose keys and values have the format {@code any}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class ObjectCachesContract {
+
+    /** Hazelcast serializes this as Compact. */
+    record Route(String from, String to) {}
+
+    record Trip(Route route, int minutes) {}
+
+    record Departure(ZonedDateTime time) implements Serializable {}
+
+    static final class Ticket implements Serializable {
+        final transient String holder;
+
+        Ticket(String holder) {
+            this.holder = holder;
+        }
+    }
+
+    /** Behaves like a class that has changed since its row was written. */
+    static final class Outdated implements Serializable {
+        private void readObject(ObjectInputStream in) throws InvalidObjectException {
+            throw new InvalidObjectException("outdated");
+        }
+    }
+
+    static class Trips {
+        static final Departure NIGHT = new Departure(ZonedDateTime.parse("2024-10-27T02:30+01:00[Europe/Berlin]"));
+
+        private final AtomicInteger calls = new AtomicInteger();
+
+        /** Since this was last asked. */
+        public int calls() {
+            return calls.getAndSet(0);
+        }
+
+        @Cacheable("trips-found")
+        public @Nullable Trip find(Route route) {
+            calls.incrementAndGet();
+            return route.from().equals(route.to()) ? null : new Trip(route, 90);
+        }
+
+        @Cacheable("trips-departures")
+        public CompletableFuture<Departure> departure(Route route, long day) {
+            calls.incrementAndGet();
+            return CompletableFuture.completedFuture(NIGHT);
+        }
+
+        @CacheEvict(cacheNames = "trips-departures", key = "{#route, #day}")
+        public void cancel(long day, Route route) {}
+
+        @Cacheable("trips-tickets")
+        public Ticket ticket(String holder) {
+            calls.incrementAndGet();
+            return new Ticket(holder);
+        }
+
+        @Cacheable("trips-tickets")
+        public Object unserializable(int id) {
+            calls.incrementAndGet();
+            return (Runnable) () -> {};
+        }
+
+        @Cacheable("trips-tickets")
+        public String holder(Ticket ticket) {
+            return ticket.holder;
+        }
+    }
+
+    @EnableAutoConfiguration
+    @EnableCaching(proxyTargetClass = true)
+    @Import(Trips.class)
+    static class Application {}
+
+    private final ConfigurableApplicationContext application;
+    private final Trips trips;
+
+    ObjectCachesContract(GridOfOne grid) {
+        application = grid.run(Application.class, "--throughline.cache.maps=t*,trips-found");
+        trips = application.getBean(Trips.class);
+    }
+
+    @BeforeEach
+    void noCallsYet() {
+        trips.calls();
+    }
+
+    @AfterAll
+    void close() {
+        application.close();
+    }
+
+    @Test
+    void an_object_is_the_key_and_a_plain_client_finds_the_result_under_it() {
+        Route route = new Route("Bonn", "Ulm");
+
+        trips.find(route);
+
+        assertThat(trips.find(new Route("Bonn", "Ulm"))).isEqualTo(new Trip(route, 90));
+        assertThat(trips.calls()).isOne();
+        IMap<Route, Trip> map = application.getBean(HazelcastInstance.class).getMap("trips-found");
+        map.evict(route);
+        assertThat(map.get(route)).isEqualTo(new Trip(route, 90));
+    }
+
+    @Test
+    void null_is_cached() {
+        assertThat(trips.find(new Route("Bonn", "Bonn"))).isNull();
+        assertThat(trips.find(new Route("Bonn", "Bonn"))).isNull();
+
+        assertThat(trips.calls()).isOne();
+    }
+
+    @Test
+    void several_parameters_are_the_same_key_however_it_is_built() {
+        Route route = new Route("Kiel", "Jena");
+        trips.departure(route, 3).join();
+        // Spring may complete the future before it has stored the result.
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> cache("trips-departures").get(List.of(route, 3L)) != null);
+
+        assertThat(trips.departure(route, 3).join()).isEqualTo(Trips.NIGHT);
+        assertThat(trips.calls()).isOne();
+        assertThat(cache("trips-departures").get(new SimpleKey(route, 3L), Departure.class))
+                .isEqualTo(Trips.NIGHT);
+        trips.cancel(3, route);
+        assertThat(cache("trips-departures").get(List.of(route, 3L))).isNull();
+    }
+
+    @Test
+    void a_result_that_would_not_come_back_the_same_is_not_cached() {
+        for (int call = 0; call < 2; call++) {
+            assertThat(trips.ticket("Ada").holder).isEqualTo("Ada");
+            assertThat(trips.unserializable(1)).isInstanceOf(Runnable.class);
+        }
+        assertThat(trips.calls()).isEqualTo(4);
+    }
+
+    @Test
+    void a_key_that_would_lose_a_field_is_refused() {
+        assertThatThrownBy(() -> trips.holder(new Ticket("Ada")))
+                .hasMessageContainingAll(
+                        "cache 'trips-tickets'", "key.holder comes back as null", "key = \"#order.id\"");
+    }
+
+    @Test
+    void a_row_that_the_method_cannot_read_is_a_miss_and_is_replaced() {
+        Route otherType = new Route("Hof", "Gera");
+        Route outdated = new Route("Hof", "Suhl");
+        var map = application.getBean(ResilientGrid.class).map("trips-found", Route.class);
+        map.put(otherType, "a text");
+        map.put(outdated, new Outdated());
+        assertThat(cache("trips-found").retrieve(outdated))
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isNull();
+
+        for (Route route : List.of(otherType, outdated, otherType, outdated)) {
+            assertThat(trips.find(route)).isEqualTo(new Trip(route, 90));
+        }
+
+        assertThat(trips.calls()).isEqualTo(2);
+        map.put(outdated, new Outdated());
+        assertThat(cache("trips-found").putIfAbsent(outdated, "replaced")).isNull();
+        assertThat(map.get(outdated).value()).isEqualTo("replaced");
+    }
+
+    @Test
+    void a_wildcard_stands_only_for_maps_that_the_grid_stores() {
+        CacheManager caches = application.getBean(CacheManager.class);
+
+        assertThat(caches.getCache("trips-new")).isNotNull();
+        assertThat(caches.getCache("tours")).isNull();
+        assertThat(caches.getCache("words")).isNull();
+        assertThat(caches.getCacheNames()).contains("trips-found", "trips-new").doesNotContain("t*", "tours");
+    }
+
+    private Cache cache(String name) {
+        return Objects.requireNonNull(application.getBean(CacheManager.class).getCache(name));
+    }
+}

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.throughline</groupId>
+    <artifactId>throughline</artifactId>
+    <version>0.2.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>conformance</artifactId>
+  <name>Throughline conformance</name>
+  <description>Runs Hazelcast's own client map tests and Guava's ConcurrentMap suite against a grid, and against stock members as the control.</description>
+
+  <dependencies>
+    <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>
+    <!-- This jar registers services and serializers in every member of the JVM, so no other module may have it. -->
+    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>${hazelcast.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>33.7.2-jre</version><scope>test</scope></dependency>
+    <!-- What both suites use. -->
+    <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Our stand-ins for Hazelcast's factories have names that Surefire would take for those of tests. -->
+          <includes><include>io/throughline/**/*Test.java</include></includes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,108 @@
+package io.throughline.conformance;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The tests of Hazelcast that fail on a grid by design, those that wait, and those that are not run, each with its cause. */
+final class Differences {
+
+    /** @param tests names such as {@code ClientMapTest.testGet} */
+    record Group(String cause, List<String> tests) {
+
+        /** @param methods the names of test methods, separated by white space */
+        Group and(String testClass, String methods) {
+            Stream<String> more = Stream.of(methods.strip().split("\\s+")).map(method -> testClass + "." + method);
+            return new Group(cause, Stream.concat(tests.stream(), more).toList());
+        }
+    }
+
+    /** These must pass on stock members and fail on the grid. */
+    static final List<Group> EXPECTED = List.of(
+            because("An evicted entry is loaded again from its row.")
+                    .and("ClientMapBasicTest", "testEvict")
+                    .and("ClientMapLockTest", "testLockPresentKey_thenEvictKey_fromSameThread")
+                    .and("ClientMapEvictAllTest", "evictAll_firesEvent"),
+            because("putTransient does not change the row, whose value is read again afterwards.")
+                    .and("ClientMapBasicTest", "testPutTransient_whenKeyPresentAfterExpire"),
+            because("Max-idle is refused.")
+                    .and("ClientMapBasicTest", "testGetEntryView_withExpirationSettings")
+                    .and("ClientMapTest", "testAsyncPutWithMaxIdle testAsyncSetWithMaxIdle"),
+            because("putAllWithMetadata is refused.").and("ClientMapTest", "testWithMetadataMultipleEntries"),
+            because("An entry processor runs only on the owner, and the backups get its result.")
+                    .and("ClientEntryProcessorTest", "test_executeOnEntries_updatesValue_onOwnerAndBackupPartition"));
+
+    /** These count as failures of the grid, but are not run. */
+    static final List<Group> FAILING_UNRUN = List.of(
+            because(
+                            "An evicted entry is loaded again from its row. The test would wait for two minutes before it fails.")
+                    .and("ClientMapTest", "testEvict testEvictFromASecondClient"),
+            because("An entry view's time to live is computed from the row's end. It is exact only by chance.")
+                    .and("ClientMapBasicTest", "testGetEntryView_withExpirationSettings_infMaxIdle"));
+
+    /** These run all at once. Each has a map with a random name. */
+    static final List<Group> WAITING = List.of(because("It waits for seconds, mostly until a time to live has passed.")
+            .and("ClientMapBasicTest", """
+                    testAlterTTLOfAnEternalKey testExtendTTLOfAKeyBeforeItExpires testMapSetTtl_whenExpired
+                    testMapSetTtl_whenReplacingKeyAndExpired testPutAsyncTTL_afterExpire testPutAsyncTTL_afterExpireWhenKeyExists
+                    testPutIfAbsentTTL_whenExpire testPutTTL_AfterExpire testPutTTL_AfterExpireWhenKeyExists
+                    testPutTransient_whenExpire testPutTransient_whenKeyPresentAfterExpire testSetAsyncTTL_afterExpire
+                    testSetAsyncTTL_afterExpireWhenKeyExists testSetTtlReturnsFalse_whenKeyIsAlreadyExpired
+                    """)
+            .and("ClientMapTest", """
+                    testAsyncPutWithMaxIdle testAsyncPutWithTtl testAsyncSetWithMaxIdle testAsyncSetWithTtl
+                    testIssue537 testPutIfAbsentTtl testPutTtl testSet testTryLock
+                    """));
+
+    static final List<Group> LEFT_OUT = List.of(
+            because("It is timed: it sleeps for seconds, or fails if the machine is slow.")
+                    .and(
+                            "ClientMapTest",
+                            "testEntryListener testPredicateListenerWithPortableKey testPutAllWithMetadata")
+                    .and("ClientMapLockTest", """
+                            testForceUnLocked_whenLockedFromOtherThread testLockTTLExpires testLockTTLExpires_onAbsentKey
+                            testLockTTLExpires_usingIsLocked
+                            testTryLockLeaseTime_lockIsReleasedEventually testTryLockLeaseTime_whenLockAcquiredByOther
+                            testTryLockLeaseTime_whenLockFree
+                            """)
+                    .and("ClientMapEvictAllTest", "evictAll_firesOnlyOneEvent"),
+            because("It needs a map that its own member configures.")
+                    .and("ClientMapBasicTest", """
+                            testGetEntryView_withExpirationSettings_mapDefault testSetTtlConfiguresMapPolicyIfTTLIsNegative
+                            """)
+                    .and("ClientMapTest", "testFlush testPutConfigBasedTtl testPutTransient"),
+            because("It reads the statistics of one member, and this cluster has two.")
+                    .and("ClientMapTest", """
+                            testMapSetAsyncStatistics testMapSetAsyncWithTtlAndMaxIdleStatistics testMapSetAsyncWithTtlStatistics
+                            testMapSetWithTtlAndMaxIdleStatistics testMapSetWithTtlStatistics testMapStatistics
+                            """),
+            because("It adds a member to the cluster.")
+                    .and("ClientMapIteratorTest", "test_DoesNotReturn_DuplicateEntry_When_Migration_Happens")
+                    .and("ClientMapIterableTest", "test_DoesNotReturn_DuplicateEntry_When_Migration_Happens")
+                    .and("ClientMapPartitionIterableTest", "test_DoesNotReturn_DuplicateEntry_When_Migration_Happens")
+                    .and("ClientMapPartitionIteratorTest", "test_DoesNotReturn_DuplicateEntry_When_Migration_Happens"),
+            because("It is slow: it waits for thousands of commits, one after the other.")
+                    .and("ClientMapBasicTest", """
+                            github_11489_verifyNoFailingCastOnEntriesForPagingPredicate
+                            github_11489_verifyNoFailingCastOnEntriesForTruePredicate
+                            github_11489_verifyNoFailingCastOnKeySetForPagingPredicate
+                            github_11489_verifyNoFailingCastOnKeySetForTruePredicate
+                            github_11489_verifyNoFailingCastOnValueForPagingPredicate
+                            github_11489_verifyNoFailingCastOnValueForTruePredicate testMapStatistics_withClientOperations
+                            """)
+                    .and("ClientPagingPredicateTest", "mapPagingPredicateEmployeeObjectWithOrderedIndexLargeTest"),
+            because("It makes 115,001 puts, one after the other, to reach a limit that its own member configures.")
+                    .and("MapPreconditionsTest", """
+                            testEntrySet testEntrySetWithPredicate testKeySet testKeySetWithPredicate testLocalKeySet
+                            testLocalKeySetWithNullPredicate testLocalKeySetWithPredicate testValues testValuesWitPredicate
+                            """));
+
+    private Differences() {}
+
+    private static Group because(String cause) {
+        return new Group(cause, List.of());
+    }
+
+    static List<String> testsOf(List<Group> groups) {
+        return groups.stream().flatMap(group -> group.tests().stream()).toList();
+    }
+}

@@ -1,0 +1,102 @@
+package io.throughline.cli.command;
+
+import io.throughline.cli.CommandFailed;
+import io.throughline.cli.RunningGrid;
+import io.throughline.cli.client.MemberHealth;
+import io.throughline.cli.client.ShardLoads;
+import io.throughline.cli.shards.ExistingMaps;
+import io.throughline.cli.shards.NodeProbe;
+import io.throughline.cli.shards.NodeState;
+import io.throughline.cli.source.GridSource;
+import io.throughline.cli.source.Members;
+import io.throughline.cli.source.ShardNode;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.member.pages.MemberPages;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Asks a grid's members and servers for what {@code status} reports. Stateless. */
+final class GridSurvey {
+
+    private GridSurvey() {}
+
+    static GridReport of(GridSource source) {
+        Path settings = source.configFolder().resolve("throughline.yaml");
+        GridConfig config;
+        try {
+            config = RunningGrid.read(settings);
+        } catch (CommandFailed unusable) {
+            if (source.isStopped()) {
+                return stoppedWithoutConfig(source, settings);
+            }
+            throw unusable;
+        }
+        try (Members members = source.members(config.members())) {
+            List<Members.Member> known = members.now();
+            List<String> metrics =
+                    config.readsFromStandbys() ? ShardLoads.metricsOf(Members.pagesOf(known)) : List.of();
+            return new GridReport(
+                    source.folder(),
+                    config.file(),
+                    source.supervision().orElse(null),
+                    config.durability(),
+                    ask(known),
+                    shards(source, config, config.shards(), metrics),
+                    source.adviceWithoutMembers(),
+                    source.isStopped() ? ExistingMaps.declaredIn(config) : ExistingMaps.find(config, Duration.ZERO));
+        }
+    }
+
+    /** Scripts ask whether a grid is stopped whatever its files hold, and the next start names the mistake in them. */
+    private static GridReport stoppedWithoutConfig(GridSource source, Path settings) {
+        try (Members members = source.members(0)) {
+            return new GridReport(
+                    source.folder(),
+                    settings,
+                    source.supervision().orElse(null),
+                    Durability.STANDBYS,
+                    ask(members.now()),
+                    List.of(),
+                    source.adviceWithoutMembers(),
+                    new ExistingMaps(List.of(), Map.of()));
+        }
+    }
+
+    private static List<GridReport.Member> ask(List<Members.Member> members) {
+        return members.parallelStream()
+                .map(member -> new GridReport.Member(member, health(member)))
+                .toList();
+    }
+
+    private static MemberHealth health(Members.Member member) {
+        MemberPages pages = member.pages();
+        return pages == null ? MemberHealth.notReady(member.absence()) : MemberHealth.of(pages);
+    }
+
+    /** @param metrics each member's, for what it has read from standbys */
+    static ShardStatus shard(RunningGrid grid, ShardConfig shard, List<String> metrics) {
+        return shards(grid.source(), grid.config(), List.of(shard), metrics).get(0);
+    }
+
+    private static List<ShardStatus> shards(
+            GridSource source, GridConfig config, List<ShardConfig> shards, List<String> metrics) {
+        List<ShardNode> all =
+                shards.stream().flatMap(shard -> source.nodes(shard).stream()).toList();
+        List<NodeState> states =
+                source.isStopped() ? all.stream().map(NodeState::stopped).toList() : new NodeProbe(config).ask(all);
+        boolean withLoads = config.readsFromStandbys() && !source.isStopped();
+        return shards.stream()
+                .map(shard -> new ShardStatus(
+                        shard.name(),
+                        states.stream()
+                                .filter(state -> state.node().name().startsWith(shard.name() + "/"))
+                                .toList(),
+                        config.acknowledgesDegraded(),
+                        withLoads ? ShardLoads.of(shard.name(), metrics) : null))
+                .toList();
+    }
+}

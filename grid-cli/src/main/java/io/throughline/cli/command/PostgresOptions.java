@@ -1,0 +1,167 @@
+package io.throughline.cli.command;
+
+import io.throughline.cli.CommandFailed;
+import io.throughline.cli.ExitCode;
+import io.throughline.cli.LocalGridConfig;
+import io.throughline.cli.local.ExistingPostgres;
+import io.throughline.cli.local.PostgresRequest;
+import io.throughline.cli.terminal.Prompt;
+import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.PasswordFile;
+import io.throughline.mapstore.config.Secret;
+import io.throughline.member.init.PostgresUrl;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code up} for a PostgreSQL that exists, and the dialogue before the first start; a picocli mixin. */
+final class PostgresOptions {
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "URL",
+            description = "Use an existing PostgreSQL instead of starting servers. The URL has the form"
+                    + " postgresql://ADMIN@HOST:PORT/DATABASE. The command shows what it will create, and"
+                    + " asks first. List standbys as further hosts, and repeat the option for further"
+                    + " shards. Only the first start needs it.")
+    private List<String> urls = List.of();
+
+    @Option(
+            names = "--table",
+            paramLabel = "NAME",
+            description =
+                    "With --postgres: put a map in front of this table of yours, such as customers or sales.orders."
+                            + " The map has the table's name, its keys are the primary key, and its values are the rows as JSON. Repeat the option for further tables.")
+    private List<String> tables = List.of();
+
+    @Option(
+            names = "--durability",
+            paramLabel = "MODE",
+            description = "With --postgres: who keeps a second copy of each write. The modes are standbys,"
+                    + " provider (a managed service) and single (nobody). Default: standbys if the URL names"
+                    + " several hosts, and single for a server without replication.")
+    private @Nullable Durability durability;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "With --postgres: a file with the administrator's password, which is never stored."
+                    + " Default: the password in the URL, then PGPASSWORD, then a prompt.")
+    private @Nullable Path passwordFile;
+
+    @Option(
+            names = "--reset-passwords",
+            description = "With --postgres: reuse the roles and data of a destroyed grid, and give the roles"
+                    + " new passwords.")
+    private boolean resetPasswords;
+
+    @Option(names = "--yes", description = "With --postgres: make the changes without asking.")
+    private boolean yes;
+
+    boolean given() {
+        return !urls.isEmpty();
+    }
+
+    /**
+     * Prepares the folder and the servers, if that is asked for and not yet done.
+     *
+     * @return false if the user has not agreed, in which case nothing was changed
+     */
+    boolean prepare(LocalGridConfig config, boolean anyMap, Screen screen) {
+        if (!given()) {
+            if (durability != null || passwordFile != null || resetPasswords || !tables.isEmpty()) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--table, --durability, --password-file and --reset-passwords need --postgres.");
+            }
+            return true;
+        }
+        List<PostgresUrl> parsed = urls.stream().map(PostgresOptions::parse).toList();
+        if (servers(config, parsed).isPrepared()) {
+            return true;
+        }
+        ExistingPostgres servers = servers(
+                config, parsed.stream().map(url -> withPassword(url, screen)).toList());
+        ExistingPostgres.Plan plan = servers.plan(anyMap);
+        show(plan, parsed, screen);
+        if (!agreed(screen)) {
+            return false;
+        }
+        servers.apply(plan).forEach(skipped -> screen.sayRaw("Skipped: " + skipped));
+        screen.print("PostgreSQL is prepared. From now on a plain './grid up' starts this grid.");
+        return true;
+    }
+
+    /** Other users of this machine can read a process's arguments for as long as it runs. */
+    boolean showsPassword() {
+        return urls.stream().anyMatch(url -> parse(url).password() != null);
+    }
+
+    private ExistingPostgres servers(LocalGridConfig config, List<PostgresUrl> shards) {
+        return new ExistingPostgres(
+                config.directory(), new PostgresRequest(shards, durability, resetPasswords, tables), config.members());
+    }
+
+    private static PostgresUrl parse(String url) {
+        try {
+            return PostgresUrl.parse(url);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.USAGE, "--postgres: " + e.getMessage(), e);
+        }
+    }
+
+    private PostgresUrl withPassword(PostgresUrl url, Screen screen) {
+        if (passwordFile != null) {
+            try {
+                return url.withPassword(PasswordFile.read(passwordFile));
+            } catch (IllegalArgumentException e) {
+                throw new CommandFailed(ExitCode.USAGE, "--password-file: " + e.getMessage(), e);
+            }
+        }
+        if (url.password() != null) {
+            return url;
+        }
+        String password = System.getenv().getOrDefault("PGPASSWORD", "");
+        if (password.isEmpty()) {
+            password = Prompt.onTerminal()
+                    .map(prompt -> prompt.password("Password of " + url.administrator() + " for " + url))
+                    .orElse("");
+        }
+        if (password.isEmpty()) {
+            screen.say("Logging in without a password. If the server wants one, use --password-file or PGPASSWORD.");
+        }
+        return url.withPassword(new Secret(password));
+    }
+
+    private void show(ExistingPostgres.Plan plan, List<PostgresUrl> shards, Screen screen) {
+        String servers =
+                String.join(" and ", shards.stream().map(PostgresUrl::toString).toList());
+        screen.printRaw(plan.changes().isEmpty() ? servers + " needs no changes." : "Changes to " + servers + ":");
+        plan.changes().forEach(change -> screen.printRaw("  - " + change));
+        screen.printRaw("Durability: " + plan.durability().key() + ". A write is acknowledged when "
+                + plan.durability().promise() + ".");
+        if (plan.ignoresStandbys()) {
+            screen.printRaw("This PostgreSQL replicates, but the grid will not check that a standby has a write.");
+        } else if (durability == null && plan.durability() == Durability.SINGLE) {
+            screen.printRaw("If a managed service keeps copies of this server, use --durability provider.");
+        }
+    }
+
+    private boolean agreed(Screen screen) {
+        if (yes) {
+            return true;
+        }
+        Optional<Prompt> prompt = Prompt.onTerminal();
+        if (prompt.isPresent() && prompt.get().confirms("Go on?")) {
+            return true;
+        }
+        screen.say(
+                prompt.isPresent()
+                        ? "Nothing was changed."
+                        : "Nothing was changed, because there is no terminal to ask on. To go on, add --yes.");
+        return false;
+    }
+}

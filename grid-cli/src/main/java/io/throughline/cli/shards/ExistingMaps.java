@@ -1,0 +1,88 @@
+package io.throughline.cli.shards;
+
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.table.SharedTable;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The maps that a grid has: those that are declared by name, and those of its patterns that have at least one entry.
+ *
+ * @param maps the declared ones in the file's order, then the others by name
+ * @param unread why a shard could not be asked, by the shard's name. Maps that have rows only there are missing.
+ */
+public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread) {
+
+    private static final int ANSWER_SECONDS = 10;
+    private static final int SHOWN = 20;
+
+    public static ExistingMaps declaredIn(GridConfig config) {
+        return new ExistingMaps(config.maps(), Map.of());
+    }
+
+    /**
+     * Asks the primaries, unless the grid has no pattern.
+     *
+     * @param patience how long to wait for a shard without a primary
+     */
+    public static ExistingMaps find(GridConfig config, Duration patience) {
+        if (config.patterns().isEmpty()) {
+            return declaredIn(config);
+        }
+        Set<String> names = ConcurrentHashMap.newKeySet();
+        Map<String, String> unread = new ConcurrentHashMap<>();
+        config.shards().parallelStream().forEach(shard -> {
+            try {
+                read(config, shard, patience, names);
+            } catch (SQLException e) {
+                unread.put(
+                        shard.name(),
+                        String.valueOf(e.getMessage()).lines().findFirst().orElse("no answer"));
+            }
+        });
+        return new ExistingMaps(config.maps(), new TreeMap<>(unread)).and(names, config);
+    }
+
+    private static void read(GridConfig config, ShardConfig shard, Duration patience, Set<String> names)
+            throws SQLException {
+        try (Connection primary = NodeConnections.of(config).primary(shard, ANSWER_SECONDS, patience)) {
+            for (GridMapConfig pattern : config.patterns().declarations()) {
+                names.addAll(new SharedTable(pattern.schema()).maps(primary));
+            }
+        }
+    }
+
+    /** Adds those of the named maps that the grid writes through. */
+    public ExistingMaps and(Collection<String> names, GridConfig config) {
+        Stream<GridMapConfig> found = Stream.concat(names().stream(), names.stream())
+                .sorted()
+                .map(config::map)
+                .flatMap(Optional::stream);
+        return new ExistingMaps(
+                Stream.concat(config.maps().stream(), found).distinct().toList(), unread);
+    }
+
+    public List<String> names() {
+        return maps.stream().map(GridMapConfig::name).toList();
+    }
+
+    /** Returns the first names as one line. */
+    public String summary() {
+        List<String> names = names();
+        String first = names.isEmpty() ? "none" : String.join(", ", names.subList(0, Math.min(SHOWN, names.size())));
+        return first
+                + (names.size() > SHOWN ? " and " + (names.size() - SHOWN) + " more ('./grid export --list')" : "")
+                + (unread.isEmpty() ? "" : "; there may be others on " + String.join(", ", unread.keySet()));
+    }
+}

@@ -1,0 +1,67 @@
+package io.throughline.cli.shards;
+
+import io.throughline.mapstore.compact.CompactSchema;
+import io.throughline.mapstore.compact.SchemaRows;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The Compact schemas that the shards have stored. Thread-safe. */
+public final class StoredSchemas {
+
+    private static final int ANSWER_SECONDS = 30;
+
+    private final GridConfig config;
+    private final Map<Long, CompactSchema> schemas = new LinkedHashMap<>();
+
+    public StoredSchemas(GridConfig config) {
+        this.config = config;
+    }
+
+    /**
+     * Adds the schemas that were stored since the last call. It asks every shard, because a member accepts objects as soon as one shard
+     * has their schema. A damaged schema is left out, as members do.
+     */
+    public void refresh() throws SQLException {
+        for (ShardConfig shard : config.shards()) {
+            try (Connection connection = NodeConnections.of(config).primary(shard, ANSWER_SECONDS)) {
+                SchemaRows.read(connection).stream()
+                        .filter(Serialization::isIntact)
+                        .forEach(this::add);
+            }
+        }
+    }
+
+    private synchronized void add(CompactSchema schema) {
+        schemas.putIfAbsent(schema.id(), schema);
+    }
+
+    private synchronized boolean has(long id) {
+        return schemas.containsKey(id);
+    }
+
+    /** Returns the schemas in the order in which they were found, without the first few. */
+    public synchronized List<CompactSchema> after(int first) {
+        return schemas.values().stream().skip(first).toList();
+    }
+
+    /** Returns the ids of the schemas that an entry needs, and that no shard has. Nested objects are not looked at. */
+    public List<Long> missingFor(Object key, Object value) {
+        if (!(key instanceof Serialized || value instanceof Serialized)) {
+            return List.of();
+        }
+        return Stream.of(key, value)
+                .filter(Serialized.class::isInstance)
+                .flatMap(
+                        object -> ((Serialized) object).compactSchema().stream().boxed())
+                .filter(id -> !has(id))
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.throughline.cli.source;
+
+import io.throughline.member.pages.MemberPages;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The members of a grid, and the way to ask each about itself. For one thread. */
+@FunctionalInterface
+public interface Members extends AutoCloseable {
+
+    /**
+     * One member that the grid has or should have.
+     *
+     * @param health the base URL of its health port on its own machine, or empty
+     * @param pid 0 if it is not known
+     * @param pages null if the member is absent
+     * @param absence why it is absent, else empty
+     */
+    record Member(
+            String name,
+            String address,
+            String health,
+            long pid,
+            @Nullable MemberPages pages,
+            String absence) {}
+
+    /** The members that a cluster has, found by any of these addresses. */
+    static Members ofCluster(String cluster, List<String> addresses) {
+        return new ClusterMembers(cluster, addresses, 0);
+    }
+
+    /** Looks anew at each call. */
+    List<Member> now();
+
+    /** The pages of those that are not absent. */
+    default List<MemberPages> pages() {
+        return pagesOf(now());
+    }
+
+    static List<MemberPages> pagesOf(List<Member> members) {
+        return members.stream()
+                .flatMap(member -> Stream.ofNullable(member.pages()))
+                .toList();
+    }
+
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,339 @@
+package io.throughline.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.throughline.cli.fixture.Folders;
+import io.throughline.cli.fixture.ForegroundUp;
+import io.throughline.cli.fixture.Grids;
+import io.throughline.cli.fixture.InProcess;
+import io.throughline.cli.fixture.Launcher;
+import io.throughline.cli.fixture.Result;
+import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.folder.GridState;
+import io.throughline.localpostgres.handmade.HandMadeServer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/**
+ * The life of a grid that {@code up --postgres} puts in front of an application's database, whose owner is no superuser. The tests
+ * run in order, as each start costs seconds.
+ */
+@ExtendWith(Grids.class)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(Grids.OWN)
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ExistingPostgresTest {
+
+    private static final String GRID_ROLES = "SELECT count(*) FROM pg_roles WHERE rolname LIKE 'throughline%'";
+
+    private final Launcher launcher;
+    private final HandMadeServer server = HandMadeServer.start();
+    private final String password = UUID.randomUUID().toString();
+    private final Path home = Grids.newClosedFolder();
+    private final GridDirectory directory = GridDirectory.at(home.resolve("grid"));
+    private final String url = "postgresql://admin:" + password + "@" + server.address() + "/shop";
+
+    ExistingPostgresTest(Launcher launcher) {
+        this.launcher = launcher;
+    }
+
+    @BeforeAll
+    void createTheApplicationsDatabase() {
+        server.execute(
+                "postgres",
+                "CREATE ROLE admin LOGIN CREATEROLE CREATEDB PASSWORD '" + password + "'",
+                "CREATE DATABASE shop OWNER admin");
+        server.execute(
+                "shop",
+                "SET ROLE admin",
+                "CREATE TABLE orders AS SELECT 1 AS id",
+                "CREATE TABLE customers (id bigint PRIMARY KEY, number serial, name text CHECK (name <> ''), since timestamptz DEFAULT '2026-01-31Z')",
+                "INSERT INTO customers (id, name) SELECT n, 'Customer ' || n FROM generate_series(1, 10000) AS n");
+    }
+
+    @AfterAll
+    void destroy() {
+        try (server) {
+            launcher.destroy(directory.path());
+            Folders.delete(home);
+        }
+    }
+
+    @Test
+    @Order(1)
+    void without_a_terminal_it_shows_the_plan_and_changes_nothing() {
+        Result result = launch("up", "--postgres", url, "--table", "customers").expect(ExitCode.NO);
+
+        assertThat(result.out())
+                .contains("role throughline_owner", "schemas", "kv", "Durability: single", "lost if that disk is lost")
+                .contains(
+                        "GRANT SELECT, INSERT, UPDATE, DELETE ON \"public\".\"customers\" TO throughline",
+                        "customers_number_seq")
+                .doesNotContain(password);
+        assertThat(result.err()).contains("Nothing was changed", "--yes");
+        assertThat(grid("up", "--detach", "--yes", "--postgres", url, "--table", "orders")
+                        .expect(ExitCode.FAILED)
+                        .err())
+                .contains("has no primary key");
+        assertThat(server.one(GRID_ROLES)).isEqualTo("0");
+        assertThat(directory.path()).doesNotExist();
+    }
+
+    @Test
+    @Order(2)
+    void a_wrong_password_is_named_and_leaves_no_folder() {
+        Result result = grid("up", "--detach", "--yes", "--postgres", url.replace(password, "mistyped"));
+
+        assertThat(result.expect(ExitCode.FAILED).err())
+                .contains("admin", "password")
+                .doesNotContain("mistyped");
+        assertThat(directory.path()).doesNotExist();
+    }
+
+    @Test
+    @Order(3)
+    void a_server_with_a_standby_never_gets_a_weaker_durability_by_default() {
+        try (HandMadeServer standby = server.standby("other")) {
+            String both = url.replace(server.address(), server.address() + "," + standby.address());
+
+            assertThat(grid("up", "--detach", "--yes", "--postgres", url)
+                            .expect(ExitCode.USAGE)
+                            .err())
+                    .contains("replicates to others", "--durability provider");
+            assertThat(launch("up", "--postgres", both).expect(ExitCode.NO).out())
+                    .contains("Durability: standbys");
+            assertThat(launch("up", "--postgres", url, "--durability", "single")
+                            .expect(ExitCode.NO)
+                            .out())
+                    .contains("will not check that a standby has a write");
+        }
+        await().atMost(ForegroundUp.SOON)
+                .until(() ->
+                        server.one("SELECT count(*) FROM pg_stat_replication").equals("0"));
+    }
+
+    @Test
+    @Order(4)
+    void after_a_fault_on_the_server_the_same_command_goes_on_with_the_corrected_file() throws IOException {
+        server.configure("fsync = off");
+        server.one("SELECT pg_reload_conf()");
+        await().atMost(ForegroundUp.SOON).until(() -> server.one("SHOW fsync").equals("off"));
+        assertThat(launch("up", "--detach", "--yes", "--postgres", url, "--table", "customers")
+                        .expect(ExitCode.FAILED)
+                        .err())
+                .contains("fsync", "run this command again");
+        assertThat(launch("up", "--detach").expect(ExitCode.FAILED).out()).contains("has not finished preparing");
+
+        server.configure("fsync = on");
+        server.one("SELECT pg_reload_conf()");
+        Files.writeString(directory.throughlineYaml(), "  carts: {value-format: text}\n", StandardOpenOption.APPEND);
+        Result started = launcher.run(
+                Map.of("PGPASSWORD", password),
+                inFolder("up", "--detach", "--yes", "--members", "1", "--postgres", url));
+
+        assertThat(started.expect(ExitCode.DONE).out())
+                .contains("The grid is ready", "lost if that disk is lost")
+                .contains("./grid get customers 1", ".get(1L)", "default_int_type=IntType.LONG");
+        theCommandsKnowTheTable();
+        aViolationIsABadLine();
+        grid("put", "carts", "a", "kept").expect(ExitCode.DONE);
+        grid("put", "kv", "a", "kept").expect(ExitCode.DONE);
+        assertThat(server.one("shop", "SELECT value FROM carts.entries")).isEqualTo("kept");
+        assertThat(directory.postgres()).doesNotExist();
+    }
+
+    private void theCommandsKnowTheTable() throws IOException {
+        String row = "{\"id\":17,\"number\":17,\"name\":\"Ada\",\"since\":\"2026-01-31T00:00:00+00:00\"}";
+        Path export = home.resolve("customers.ndjson");
+
+        grid("put", "customers", "17", "{\"name\":\"Ada\"}").expect(ExitCode.DONE);
+        grid("put", "customers", "10001", "{}").expect(ExitCode.DONE);
+
+        assertThat(grid("get", "customers", "17").expect(ExitCode.DONE).out()).contains(row);
+        assertThat(grid("audit", "--map", "customers").expect(ExitCode.DONE).out())
+                .contains("10,001");
+        assertThat(grid("where", "--map", "customers", "17")
+                        .expect(ExitCode.DONE)
+                        .out())
+                .contains(row);
+        grid("export", "customers", export.toString()).expect(ExitCode.DONE);
+        assertThat(Files.readAllLines(export)).hasSize(10_001).anyMatch(line -> line.contains(row));
+    }
+
+    private void aViolationIsABadLine() throws IOException {
+        String file = Files.writeString(home.resolve("part.csv"), "id,name\n1,Bo\n2,\"\"\n")
+                .toString();
+
+        assertThat(grid("import", "customers", file).expect(ExitCode.BAD_INPUT).err())
+                .containsOnlyOnce("SQLState 23514")
+                .contains("line 3: ");
+        assertThat(grid("import", "customers", file, "--skip-bad", "--restart")
+                        .expect(ExitCode.DONE)
+                        .out())
+                .contains("1 entry written", "1 skipped");
+    }
+
+    @Test
+    @Order(5)
+    void no_file_and_no_process_of_the_grid_holds_the_administrators_password() throws IOException {
+        GridState state = directory.existingState();
+        List<Path> places = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory.path())) {
+            files.filter(Files::isRegularFile).forEach(places::add);
+        }
+        for (long pid : List.of(state.upPid(), state.members().get(0).pid())) {
+            Stream.of("cmdline", "environ")
+                    .map(name -> Path.of("/proc", Long.toString(pid), name))
+                    .filter(Files::exists) // only on Linux
+                    .forEach(places::add);
+        }
+
+        for (Path place : places) {
+            assertThat(Files.readString(place, StandardCharsets.ISO_8859_1).contains(password))
+                    .as("%s holds the password", place)
+                    .isFalse();
+        }
+    }
+
+    @Test
+    @Order(6)
+    void the_other_commands_reach_it() {
+        assertThat(grid("status").expect(ExitCode.DONE).out()).contains(server.address());
+        assertThat(grid("where", "a").expect(ExitCode.DONE).out()).contains(server.address());
+        assertThat(grid("top").expect(ExitCode.DONE).out()).contains("member-1", "shard-1");
+        assertThat(grid("logs").expect(ExitCode.DONE).out()).contains("member-1", "The grid is ready");
+        grid("doctor").expect(ExitCode.DONE);
+        grid("audit").expect(ExitCode.DONE);
+    }
+
+    @Test
+    @Order(7)
+    void another_folder_cannot_take_over_the_roles_of_a_running_grid() {
+        Path other = home.resolve("other");
+        Result result = launcher.run(
+                "up", "--dir", other.toString(), "--detach", "--yes", "--reset-passwords", "--postgres", url);
+        launcher.destroy(other);
+
+        assertThat(result.expect(ExitCode.FAILED).err()).contains("in use by another grid");
+    }
+
+    @Test
+    @Order(8)
+    void the_folder_refuses_what_contradicts_it_and_a_plain_up_starts_the_same_grid() {
+        launch("down").expect(ExitCode.DONE);
+
+        assertThat(refusal("--postgres", url.replace("/shop", "/other"))).contains("uses the database shop");
+        assertThat(refusal("--postgres", url, "--postgres", url)).contains("uses the servers", server.address());
+        assertThat(refusal("--postgres", url, "--durability", "provider")).contains("uses the durability single");
+        assertThat(refusal("--durability", "provider")).contains("need --postgres");
+        assertThat(refusal("--shards", "2")).contains("each --postgres");
+
+        launch("up", "--detach").expect(ExitCode.DONE);
+        assertThat(grid("get", "carts", "a").expect(ExitCode.DONE).out()).contains("kept");
+        assertThat(directory.existingState().members()).hasSize(1);
+    }
+
+    @Test
+    @Order(9)
+    void after_destroy_a_new_grid_serves_the_old_data_only_when_told_to_reset_the_passwords() {
+        launch("destroy", "--yes").expect(ExitCode.DONE);
+        awaitNoSessions();
+        assertThat(directory.path()).doesNotExist();
+
+        assertThat(launch("up", "--detach", "--yes", "--postgres", url)
+                        .expect(ExitCode.FAILED)
+                        .err())
+                .contains("Nothing was changed", "--reset-passwords");
+        assertThat(launch("up", "--detach", "--yes", "--members", "1", "--reset-passwords", "--postgres", url)
+                        .expect(ExitCode.DONE)
+                        .out())
+                .contains("new passwords");
+        assertThat(grid("get", "kv", "a").expect(ExitCode.DONE).out()).contains("kept");
+    }
+
+    @Test
+    @Order(10)
+    void the_statements_that_destroy_prints_remove_the_grid_and_nothing_else() throws SQLException {
+        String said = launch("destroy", "--yes").expect(ExitCode.DONE).out();
+        assertThat(server.one("shop", "SELECT value FROM kv.entries")).isEqualTo("kept");
+
+        try (Connection admin = DriverManager.getConnection(
+                        "jdbc:postgresql://" + server.address() + "/shop", "admin", password);
+                Statement statement = admin.createStatement()) {
+            for (String sql : said.lines().filter(line -> line.endsWith(";")).toList()) {
+                statement.execute(sql);
+            }
+        }
+
+        assertThat(server.one(GRID_ROLES)).isEqualTo("0");
+        assertThat(server.one("shop", "SELECT string_agg(relname, ',' ORDER BY relname) FROM pg_stat_user_tables"))
+                .isEqualTo("customers,orders");
+    }
+
+    @Test
+    @Order(11)
+    void a_folder_that_holds_another_configuration_is_left_as_it_is() throws IOException {
+        Files.createDirectories(directory.config());
+        Files.writeString(directory.throughlineYaml(), "mine");
+
+        assertThat(refusal("--yes", "--postgres", url)).contains("made without --postgres");
+        for (String command : List.of("down", "logs", "destroy")) {
+            assertThat(InProcess.grid(command, "--dir", directory.config().toString())
+                            .err())
+                    .contains("'./grid up' did not make");
+        }
+        assertThat(directory.throughlineYaml()).hasContent("mine");
+    }
+
+    private void awaitNoSessions() {
+        await().atMost(ForegroundUp.SOON)
+                .until(() -> server.one("SELECT count(*) FROM pg_stat_activity WHERE usename LIKE 'throughline%'")
+                        .equals("0"));
+    }
+
+    private String refusal(String... options) {
+        return grid(Stream.concat(Stream.of("up", "--detach"), Stream.of(options))
+                        .toArray(String[]::new))
+                .expect(ExitCode.USAGE)
+                .err();
+    }
+
+    private Result grid(String... arguments) {
+        return InProcess.grid(inFolder(arguments));
+    }
+
+    private Result launch(String... arguments) {
+        return launcher.run(inFolder(arguments));
+    }
+
+    private String[] inFolder(String... arguments) {
+        return Stream.concat(Stream.of(arguments), Stream.of("--dir", directory.toString()))
+                .toArray(String[]::new);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.throughline.cli.shards;
+
+import org.jspecify.annotations.NullMarked;

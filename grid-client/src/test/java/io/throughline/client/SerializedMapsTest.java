@@ -1,0 +1,260 @@
+package io.throughline.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.config.PartitioningStrategyConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.MapInterceptor;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import com.hazelcast.partition.PartitionAware;
+import com.hazelcast.partition.strategy.StringPartitioningStrategy;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.Throughline;
+import io.throughline.member.SharedGrid;
+import java.io.IOException;
+import java.io.Serializable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The resilient map with the formats any and columns, on one member over a database of its own. */
+@ExtendWith(SharedGrid.Once.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SerializedMapsTest {
+
+    private static final List<String> SHARDS = List.of("shard-1", "shard-2");
+
+    public record OrderKey(long customer, int number) implements PartitionAware<Long> {
+        @Override
+        public Long getPartitionKey() {
+            return customer;
+        }
+    }
+
+    public record Order(String item, int count) {}
+
+    public record Customer(long id, String name, double balance) {}
+
+    private record Unchanged() implements MapInterceptor {
+        @Override
+        public Object interceptGet(Object value) {
+            return value;
+        }
+
+        @Override
+        public Object interceptPut(Object old, Object value) {
+            return value;
+        }
+
+        @Override
+        public Object interceptRemove(Object value) {
+            return value;
+        }
+
+        @Override
+        public void afterGet(Object value) {}
+
+        @Override
+        public void afterPut(Object value) {}
+
+        @Override
+        public void afterRemove(Object value) {}
+    }
+
+    /** Turns into the name of the thread that deserializes it. */
+    private static final class Witness implements Serializable {
+        private Object readResolve() {
+            return Thread.currentThread().getName();
+        }
+    }
+
+    private SharedGrid shared;
+    private Path settings;
+    private HazelcastInstance member;
+    private HazelcastInstance client;
+    private ResilientGrid grid;
+
+    @BeforeAll
+    void start(SharedGrid sharedGrid) throws IOException {
+        shared = sharedGrid;
+        SHARDS.forEach(shard -> shared.sql(shard).update("CREATE DATABASE serialized OWNER throughline_owner"));
+        shared.sql("shard-2", "serialized").update("""
+                CREATE TABLE customers (id bigint PRIMARY KEY, full_name text CHECK (full_name <> ''), balance float8 NOT NULL);
+                CREATE FUNCTION round_balance() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.balance := round(NEW.balance); RETURN NEW; END';
+                CREATE TRIGGER rounded BEFORE INSERT OR UPDATE ON customers FOR EACH ROW EXECUTE FUNCTION round_balance();
+                GRANT ALL ON customers TO throughline""");
+        settings = TestClient.settings(shared, "");
+        Files.writeString(
+                settings,
+                Files.readString(settings)
+                                .replace("name: throughline", "name: serialized")
+                                .replaceFirst("(?s)undeclared-maps:.*", "")
+                        + """
+                        members: 1
+                        migration: {password-file: %s}
+                        fallback: {cache-timeout: 10s, overlay: 15s, direct-timeout: 30s}
+                        maps:
+                          orders: {key-format: any, value-format: any}
+                          routed: {key-format: any, value-format: any}
+                          intercepted: {value-format: any}
+                          customers:
+                            table: customers
+                            shard: shard-2
+                            value-format: columns
+                            type-name: %s
+                            columns: {full_name: {field: name}}
+                        """.formatted(shared.shards().secrets().owner(), Customer.class.getName()));
+        Config config = new Config()
+                .setClusterName(UUID.randomUUID().toString())
+                .setProperty("hazelcast.socket.bind.any", "false")
+                .setProperty("hazelcast.phone.home.enabled", "false")
+                .setProperty("hazelcast.wait.seconds.before.join", "0");
+        config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+        config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
+        config.getMapConfig("routed")
+                .setTimeToLiveSeconds(5)
+                .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
+        member = Throughline.open(settings, new SimpleMeterRegistry()).join(config);
+        ClientConfig clientConfig = new ClientConfig()
+                .setClusterName(config.getClusterName())
+                .addNearCacheConfig(new NearCacheConfig("orders"));
+        clientConfig
+                .getNetworkConfig()
+                .addAddress("127.0.0.1:"
+                        + member.getCluster().getLocalMember().getAddress().getPort());
+        client = HazelcastClient.newHazelcastClient(clientConfig);
+        grid = ResilientGrid.open(client, settings, new SimpleMeterRegistry());
+    }
+
+    @AfterAll
+    void end() {
+        grid.close();
+        client.shutdown();
+        member.shutdown();
+        SHARDS.forEach(shard -> shared.sql(shard).update("DROP DATABASE serialized WITH (FORCE)"));
+    }
+
+    /** A direct write that went to another shard than the member's would not be found by the member. */
+    @Test
+    void members_and_direct_writes_agree_on_rows_and_shards() {
+        ResilientKeyedMap<OrderKey, Order> orders = grid.map("orders", OrderKey.class);
+        IMap<OrderKey, Order> plain = client.getMap("orders");
+        Order tea = new Order("tea", 1);
+        Order more = new Order("tea", 2);
+
+        for (OrderKey key :
+                LongStream.range(0, 12).mapToObj(id -> new OrderKey(id, 1)).toList()) {
+            assertThat(orders.putIfAbsent(key, tea).applied()).isTrue();
+            assertThat(member.getMap("orders").get(key)).isEqualTo(tea);
+            assertThat(plain.get(key)).isEqualTo(tea);
+            assertThat(orders.put(key, more)).isEqualTo(ServedBy.CACHE);
+            assertThat(plain.get(key)).isEqualTo(more);
+            assertThat(orders.putIfAbsent(key, tea)).isEqualTo(new Decision<>(false, more));
+            assertThat(orders.replace(key, more, tea).applied()).isTrue();
+            assertThat(orders.getAll(List.of(key)).values())
+                    .extracting(Reading::value)
+                    .containsExactly(tea);
+            assertThat(plain.get(key)).isEqualTo(tea);
+            orders.remove(key);
+            assertThat(plain.get(key)).isNull();
+        }
+    }
+
+    @Test
+    void no_lane_waits_for_a_deserializer() {
+        ResilientMap<Object> map = grid.map("orders");
+        map.putIfAbsent("witness", new Witness());
+
+        assertThat(map.putIfAbsent("witness", 1).current()).isEqualTo("throughline-client-deserializer");
+    }
+
+    @Test
+    void a_client_reads_a_compact_class_whose_schema_it_has_to_fetch() {
+        GenericRecord record =
+                GenericRecordBuilder.compact("new").setInt32("number", 1).build();
+        member.getMap("orders").set("new", record);
+
+        assertThat(grid.map("orders").getAsync("new"))
+                .succeedsWithin(Duration.ofMinutes(1))
+                .isEqualTo(new Reading<>(record, ServedBy.CACHE));
+        assertThat(grid.map("orders").get("absent").value()).isNull();
+    }
+
+    @Test
+    void a_member_follows_the_strategy_of_its_map() {
+        try (ResilientGrid embedded = ResilientGrid.open(member, settings, new SimpleMeterRegistry())) {
+            ResilientMap<Integer> routed = embedded.map("routed");
+            for (int number = 0; number < 8; number++) {
+                routed.putAll(Map.of("put-" + number + "@a", number));
+                assertThat(routed.get("put-" + number + "@a").value()).isEqualTo(number);
+                routed.putIfAbsent("direct-" + number + "@a", number);
+
+                assertThat(routed.putIfAbsent("put-" + number + "@a", -1).current())
+                        .isEqualTo(number);
+                assertThat(member.getMap("routed").get("direct-" + number + "@a"))
+                        .isEqualTo(number);
+            }
+        }
+    }
+
+    @Test
+    void a_put_through_an_interceptor_is_refused_because_it_would_lose_its_deadline() {
+        member.getMap("intercepted").addInterceptor(new Unchanged());
+
+        assertThatThrownBy(() -> grid.map("intercepted").put("a", 1))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("without interceptors");
+    }
+
+    @Test
+    void a_client_whose_file_says_binary_is_refused() throws IOException {
+        Path wrong = Files.writeString(
+                settings.resolveSibling("binary.yaml"),
+                Files.readString(settings).replace("{value-format: any}", "{value-format: binary}"));
+
+        assertThatThrownBy(() -> ResilientGrid.open(client, wrong))
+                .isInstanceOf(StartRefusedException.class)
+                .hasMessageContaining("maps.intercepted has value-format binary");
+    }
+
+    @Test
+    void a_row_of_a_users_table_is_the_same_object_from_a_member_and_from_the_shard() {
+        ResilientKeyedMap<Long, Customer> customers = grid.map("customers", Long.class);
+        IMap<Long, Customer> plain = client.getMap("customers");
+
+        assertThat(customers.put(1L, new Customer(1, "a", 1.25))).isEqualTo(ServedBy.CACHE);
+        assertThat(customers.get(1L)).isEqualTo(new Reading<>(new Customer(1, "a", 1), ServedBy.CACHE));
+        assertThat(customers.putIfAbsent(1L, new Customer(1, "b", 0)))
+                .isEqualTo(new Decision<>(false, new Customer(1, "a", 1)));
+        assertThat(customers.putIfAbsent(2L, new Customer(2, "b", 1.75)).applied())
+                .isTrue();
+        assertThat(customers.get(2L).value()).isEqualTo(new Customer(2, "b", 2));
+        assertThat(plain.get(2L)).isEqualTo(new Customer(2, "b", 2));
+
+        assertThatThrownBy(() -> customers.put(3L, new Customer(3, "", 0)))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("customers_full_name_check");
+        assertThatThrownBy(() -> grid.map("customers", Long.class).put(3L, new Order("tea", 1)))
+                .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "has no column");
+        assertThatThrownBy(() -> customers.replace(1L, new Customer(1, "a", 1), new Customer(1, "b", 1)))
+                .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "replace of the plain IMap");
+    }
+}

@@ -1,0 +1,73 @@
+package io.throughline.member.doctor;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.throughline.mapstore.internal.Finding;
+import io.throughline.mapstore.internal.Finding.Level;
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Help.Ansi;
+
+/** All that {@link Doctor} found, as text and as JSON. */
+public record Diagnosis(List<Finding> findings) {
+
+    private static final Map<Level, String> LABELS = Map.of(
+            Level.BREAKS_PROMISE, "@|bold,red breaks a promise|@",
+            Level.COSTS_SPEED, "@|yellow costs speed     |@",
+            Level.FINE, "@|green fine            |@");
+
+    public Diagnosis {
+        findings = List.copyOf(findings);
+    }
+
+    public boolean keepsPromises() {
+        return count(Level.BREAKS_PROMISE) == 0;
+    }
+
+    private long count(Level level) {
+        return findings.stream().filter(finding -> finding.level() == level).count();
+    }
+
+    /** A section for each server, member and file, what is worst first; the last line says how much there is to do. */
+    public void print(PrintWriter out, Ansi ansi) {
+        Map<String, List<Finding>> sections = findings.stream()
+                .sorted(Comparator.comparing(Finding::level))
+                .collect(Collectors.groupingBy(Finding::subject, LinkedHashMap::new, Collectors.toList()));
+        findings.stream().map(Finding::subject).distinct().forEach(subject -> {
+            out.println(subject);
+            for (Finding finding : sections.getOrDefault(subject, List.of())) {
+                out.println("  " + ansi.string(LABELS.get(finding.level())) + "  " + finding.check() + ": "
+                        + finding.text());
+            }
+        });
+        out.println(summary());
+        out.flush();
+    }
+
+    private String summary() {
+        long broken = count(Level.BREAKS_PROMISE);
+        long slow = count(Level.COSTS_SPEED);
+        return broken + slow == 0
+                ? "All is well."
+                : (broken == 0 ? "No promise is broken" : broken + " to mend, as a promise depends on it") + "; "
+                        + (slow == 0
+                                ? "nothing costs speed."
+                                : slow + " that cost" + (slow == 1 ? "s" : "") + " speed.");
+    }
+
+    public ObjectNode toJson() {
+        ObjectNode root = new ObjectMapper().createObjectNode().put("keepsPromises", keepsPromises());
+        var array = root.putArray("findings");
+        findings.forEach(finding -> array.addObject()
+                .put("level", finding.level().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .put("subject", finding.subject())
+                .put("check", finding.check())
+                .put("text", finding.text()));
+        return root;
+    }
+}

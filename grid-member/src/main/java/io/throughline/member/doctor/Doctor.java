@@ -1,0 +1,175 @@
+package io.throughline.member.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.config.NetworkConfig;
+import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.admin.Inspection;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.internal.Finding;
+import io.throughline.mapstore.internal.Finding.Level;
+import io.throughline.mapstore.internal.ServerFindings;
+import io.throughline.member.config.HazelcastYaml;
+import io.throughline.member.config.MemberSettings;
+import io.throughline.member.pages.GridFigures;
+import io.throughline.member.pages.HealthUrl;
+import io.throughline.member.pages.MemberPages;
+import io.throughline.member.process.MemberStartException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Looks at all that a grid stands on: its files, its servers, its members. Changes nothing. */
+public final class Doctor {
+
+    private final Path configDirectory;
+    private final Consumer<String> progress;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private Doctor(Path configDirectory, Consumer<String> progress) {
+        this.configDirectory = configDirectory;
+        this.progress = progress;
+    }
+
+    /**
+     * @param configDirectory holds hazelcast.yaml and throughline.yaml
+     * @param members {@code host:port} of each; empty for those of hazelcast.yaml
+     * @param health the members' pages; empty for the usual health ports of this machine
+     * @param puts a second that the grid is to hold; 0 for what it does now
+     * @param progress told what is looked at next
+     */
+    public static Diagnosis examine(
+            Path configDirectory,
+            List<String> members,
+            List<MemberPages> health,
+            double puts,
+            Consumer<String> progress) {
+        return new Doctor(configDirectory, progress).examine(members, health, puts);
+    }
+
+    private Diagnosis examine(List<String> givenMembers, List<MemberPages> health, double puts) {
+        MemberSettings settings =
+                new MemberSettings(configDirectory, "doctor", null, null, givenMembers, "127.0.0.1", 0, null);
+        progress.accept("settings");
+        try {
+            GridConfig grid = read(settings.throughlineYaml());
+            Config hazelcast = HazelcastYaml.load(settings);
+            NetworkConfig network = hazelcast.getNetworkConfig();
+            List<String> members = network.getJoin().getTcpIpConfig().getMembers().stream()
+                    .map(member -> member.contains(":") ? member : member + ":" + network.getPort())
+                    .toList();
+            findings.addAll(Inspection.ofSettings(
+                    hazelcast, grid, settings.hazelcastYaml().toString()));
+            progress.accept("servers");
+            ServerFindings servers = Inspection.ofServers(grid);
+            findings.addAll(servers.findings());
+            progress.accept("members");
+            List<Finding> ports =
+                    members.parallelStream().map(MemberPort::check).toList();
+            findings.addAll(ports);
+            List<String> listening = IntStream.range(0, members.size())
+                    .filter(number -> ports.get(number).level() == Level.FINE)
+                    .mapToObj(members::get)
+                    .toList();
+            findings.addAll(PatchFindings.ask(hazelcast, listening));
+            Map<String, Long> clocks = new LinkedHashMap<>(servers.clocks());
+            askMembers(
+                    health.isEmpty() && givenMembers.isEmpty() ? usualHealth(members) : health,
+                    new Expected(hazelcast, grid, puts),
+                    clocks);
+            findings.addAll(Clocks.judge(clocks));
+        } catch (GridConfigException | MemberStartException e) {
+            findings.add(new Finding(
+                    Level.BREAKS_PROMISE, configDirectory.toString(), "files", String.valueOf(e.getMessage())));
+        }
+        return new Diagnosis(findings);
+    }
+
+    /** A machine that only looks at the grid need not have the owner's password. */
+    private GridConfig read(Path file) {
+        GridConfig withoutOwner = new GridConfigReader().readWithoutMigration(file);
+        try {
+            return new GridConfigReader().read(file);
+        } catch (GridConfigException e) {
+            findings.add(new Finding(
+                    Level.FINE,
+                    file.toString(),
+                    "files",
+                    "the owner's role was not looked at, and no member can start from this folder: "
+                            + String.valueOf(e.getMessage()).replaceAll("\\s*\n\\s*", " ")));
+            return withoutOwner;
+        }
+    }
+
+    private record Expected(Config hazelcast, GridConfig grid, double puts) {
+
+        MapConfig map() {
+            return Inspection.firstMap(hazelcast, grid);
+        }
+    }
+
+    private void askMembers(List<MemberPages> health, Expected expected, Map<String, Long> clocks) {
+        try {
+            long asked = System.currentTimeMillis();
+            JsonNode figures = GridFigures.ask(health);
+            long answered = System.currentTimeMillis();
+            MemberFindings.clocks(figures)
+                    .forEach((member, ahead) -> clocks.put(
+                            member, withoutTheWay(ahead + figures.path("time").asLong() - answered, answered - asked)));
+            findings.addAll(MemberFindings.of(
+                    figures,
+                    expected.puts(),
+                    Duration.ofSeconds(Math.max(1, expected.map().getTimeToLiveSeconds())),
+                    expected.map().getBackupCount() + 1));
+            figures.path("members").forEach(member -> askForRemarks(member, health));
+        } catch (IOException e) {
+            findings.add(new Finding(
+                    Level.FINE,
+                    "members",
+                    "answer",
+                    "clocks, versions and memory were not looked at, as " + e.getMessage()
+                            + ". Run this where a member runs, or say by --health where one tells of itself"));
+        }
+    }
+
+    /** An answer that took its time makes a clock look behind, by as much at most. */
+    private static long withoutTheWay(long ahead, long tookMillis) {
+        return ahead < 0 ? Math.min(0, ahead + tookMillis) : ahead;
+    }
+
+    /** On another machine a member may tell them on loopback alone, where here one of ours answers, or nobody. */
+    private void askForRemarks(JsonNode member, List<MemberPages> known) {
+        String address = member.path("address").asText();
+        try {
+            JsonNode ready = known.stream()
+                    .filter(pages -> pages.toString().equals(address))
+                    .findFirst()
+                    .orElseGet(() ->
+                            MemberPages.at(URI.create(member.path("health").asText())))
+                    .json(MemberPages.READINESS);
+            if (ready.path("member").asText().equals(address)) {
+                ready.findPath("remarks")
+                        .forEach(remark -> findings.add(new Finding(
+                                Level.COSTS_SPEED, MemberFindings.subject(address), "jvm", remark.asText())));
+            }
+        } catch (IOException | IllegalArgumentException notFromHere) {
+            progress.accept("members, " + address + " from afar");
+        }
+    }
+
+    /** As init has members started: on loopback, and one port after the other for several on one machine. */
+    private static List<MemberPages> usualHealth(List<String> members) {
+        return IntStream.range(0, members.size())
+                .mapToObj(number -> MemberPages.at(URI.create("http://127.0.0.1:" + (HealthUrl.USUAL_PORT + number))))
+                .toList();
+    }
+}

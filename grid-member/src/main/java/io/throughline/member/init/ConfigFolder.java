@@ -1,0 +1,178 @@
+package io.throughline.member.init;
+
+import static java.util.stream.Collectors.joining;
+
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.PasswordFile;
+import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.Tls;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The folder that every member of a grid has a copy of: written from this project's config/, with passwords of its own. */
+public record ConfigFolder(Path path) {
+
+    private static final int RANDOM_BYTES = 24;
+    private static final String ROOT_CERTIFICATE = "root-certificate.pem";
+    private static final Pattern STATED_DURABILITY = Pattern.compile("(?m)^[\"']?durability[\"']?\\s*:");
+    private static final Pattern DEFAULT_DURABILITY = Pattern.compile("(?m)^# durability: standbys +");
+
+    public Path throughlineYaml() {
+        return path.resolve("throughline.yaml");
+    }
+
+    public Path hazelcastYaml() {
+        return path.resolve("hazelcast.yaml");
+    }
+
+    public void writeHazelcastYaml(String yaml) throws IOException {
+        Files.createDirectories(path);
+        Files.writeString(hazelcastYaml(), yaml);
+        giveToOwner(hazelcastYaml());
+    }
+
+    /** The folder's: root may prepare it for the user that a service runs as. */
+    private void giveToOwner(Path file) throws IOException {
+        UserPrincipal owner = Files.getOwner(path);
+        if (!Files.getOwner(file).equals(owner)) {
+            try {
+                Files.setOwner(file, owner);
+            } catch (FileSystemException e) {
+                // Only root can give files away.
+            }
+        }
+    }
+
+    /** Also writes the password files that are missing, and a copy of the root certificate, which travels with the folder. */
+    void writeThroughlineYaml(
+            String database,
+            int members,
+            List<List<HostAndPort>> shards,
+            @Nullable Tls tls,
+            @Nullable Path rootCertificate)
+            throws IOException {
+        password("throughline");
+        password("throughline_owner");
+        String connections = tls == null ? "# connections:\n" : "connections:\n  tls: " + tls.sslmode() + "\n";
+        if (rootCertificate != null) {
+            Files.write(path.resolve(ROOT_CERTIFICATE), Files.readAllBytes(rootCertificate));
+            giveToOwner(path.resolve(ROOT_CERTIFICATE));
+            connections += "  root-certificate: " + ROOT_CERTIFICATE + "\n";
+        }
+        String yaml = template()
+                .replace("# connections:\n", connections)
+                .replaceFirst("# yaml-language-server.*\\n\\n", "")
+                .replaceFirst("\\n# members: 3 ", "\nmembers: " + members + "   ")
+                .replaceFirst(
+                        "\\n  # name: throughline ", Matcher.quoteReplacement("\n  name: " + quoted(database) + " "))
+                .replaceFirst("\\nshards:\\n(  .*\\n)+", "\nshards:\n" + text(shards));
+        Files.writeString(throughlineYaml(), yaml);
+        giveToOwner(throughlineYaml());
+    }
+
+    private static String template() throws IOException {
+        try (InputStream yaml =
+                ConfigFolder.class.getResourceAsStream("/io/throughline/member/config/throughline.yaml")) {
+            return new String(Objects.requireNonNull(yaml).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** @return whether throughline.yaml had to be changed */
+    public boolean storeUndeclaredMaps() throws IOException {
+        String yaml = Files.readString(throughlineYaml());
+        String changed = AnyMap.setIn(yaml);
+        if (changed.equals(yaml)) {
+            return false;
+        }
+        Files.writeString(throughlineYaml(), changed);
+        return true;
+    }
+
+    /**
+     * Adds a JSON map for one of the user's tables on the first shard to a throughline.yaml that {@link #writeThroughlineYaml} has
+     * written. The map is named like the table, and takes the place of a sample map of that name.
+     */
+    public void addTable(String table) throws IOException {
+        String name = table.replaceFirst("^(\"[^\"]*\"|[^\".]*)\\.", "").replace("\"", "");
+        String map = "  %s: {table: %s, value-format: json, shard: shard-1}\n".formatted(quoted(name), quoted(table));
+        Files.writeString(
+                throughlineYaml(),
+                Files.readString(throughlineYaml())
+                                .replaceFirst(
+                                        "(?m)^  " + Pattern.quote(name) + ":\\n    value-format.*\\n(    .*\\n)*", "")
+                        + map);
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    /**
+     * Adds the key {@code durability} to a throughline.yaml that doesn't have it, and leaves the rest of the file as it is.
+     *
+     * @return whether the key was added
+     */
+    public boolean stateDurability(Durability durability) throws IOException {
+        String yaml = Files.readString(throughlineYaml());
+        if (STATED_DURABILITY.matcher(yaml).find()) {
+            return false;
+        }
+        String line = "durability: " + durability.key();
+        Matcher comment = DEFAULT_DURABILITY.matcher(yaml);
+        Files.writeString(
+                throughlineYaml(),
+                comment.find() ? comment.replaceFirst("%-33s ".formatted(line)) : yaml + "\n" + line + "\n");
+        return true;
+    }
+
+    private static String text(List<List<HostAndPort>> shards) {
+        StringBuilder text = new StringBuilder();
+        for (int number = 1; number <= shards.size(); number++) {
+            String hosts = shards.get(number - 1).stream()
+                    .map(host -> '"' + host.toString() + '"')
+                    .collect(joining(", "));
+            text.append("  shard-" + number + ":\n    hosts: [" + hosts + "]\n");
+        }
+        return text.toString();
+    }
+
+    /** Of this role: what its file says, or a new one. */
+    Secret password(String role) throws IOException {
+        Path folder = path.resolve("secrets");
+        if (!Files.exists(folder)) {
+            Files.createDirectories(path);
+            Files.createDirectory(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            giveToOwner(folder);
+        }
+        Path file = folder.resolve(role + ".password");
+        byte[] random = new byte[RANDOM_BYTES];
+        new SecureRandom().nextBytes(random);
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.write(
+                    file,
+                    (Base64.getUrlEncoder().withoutPadding().encodeToString(random) + "\n")
+                            .getBytes(StandardCharsets.US_ASCII));
+            giveToOwner(file);
+        } catch (FileAlreadyExistsException kept) {
+            // Servers may know it already.
+        }
+        return PasswordFile.read(file);
+    }
+}

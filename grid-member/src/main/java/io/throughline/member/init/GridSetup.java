@@ -1,0 +1,160 @@
+package io.throughline.member.init;
+
+import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.admin.ShardServers;
+import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.internal.Administrator;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets up a grid on PostgreSQL servers that exist: writes its throughline.yaml and passwords, says what it would create on the
+ * servers, and creates it. The administrator's password is never stored.
+ *
+ * <p>The methods that reach a server read throughline.yaml from the folder. They throw a {@link
+ * io.throughline.mapstore.StartRefusedException} or a {@link io.throughline.mapstore.GridConfigException} with a message for the user.
+ */
+public final class GridSetup {
+
+    /**
+     * @param faults what keeps members from starting, each with the way out; the tables are created only if there is none
+     * @param notPermitted what the administrator was not allowed to do, each with its statement
+     */
+    public record Problems(List<String> faults, List<String> notPermitted) {}
+
+    private final ConfigFolder folder;
+    private final List<PostgresUrl> shards;
+
+    /** @param shards one URL for each shard, in the order of throughline.yaml */
+    public GridSetup(Path folder, List<PostgresUrl> shards) {
+        this.folder = new ConfigFolder(folder);
+        this.shards = List.copyOf(shards);
+    }
+
+    /**
+     * Writes throughline.yaml, the password files that are missing, and a copy of the URLs' root certificate.
+     *
+     * @param database the grid's database; if null, that of the URLs, and {@code throughline} if they name none
+     * @param durability null leaves the key out, which means standbys
+     * @throws IllegalArgumentException if the URLs contradict each other, or a certificate is missing
+     */
+    public void writeConfig(@Nullable String database, @Nullable Durability durability, int members)
+            throws IOException {
+        Tls tls = tls();
+        folder.writeThroughlineYaml(
+                Objects.requireNonNullElse(database == null ? database() : database, "throughline"),
+                members,
+                shards.stream().map(PostgresUrl::hosts).toList(),
+                tls,
+                tls == Tls.VERIFY_CA || tls == Tls.VERIFY_FULL ? rootCertificate(tls) : null);
+        if (durability != null) {
+            folder.stateDurability(durability);
+        }
+    }
+
+    /** The database that the URLs name, if any does. */
+    public @Nullable String database() {
+        return common("database", PostgresUrl::database);
+    }
+
+    /** The {@code sslmode} that the URLs name, if any does. */
+    public @Nullable Tls tls() {
+        return common("sslmode", PostgresUrl::tls);
+    }
+
+    private Path rootCertificate(Tls tls) {
+        Path file = Objects.requireNonNullElse(
+                common("sslrootcert", PostgresUrl::rootCertificate),
+                Path.of(System.getProperty("user.home"), ".postgresql", "root.crt")); // libpq's default
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new IllegalArgumentException("sslmode " + tls.sslmode() + " needs the certificate that signed the"
+                    + " server's, but " + file + " can't be read. Name the file in the URL, by sslrootcert=FILE");
+        }
+        return file;
+    }
+
+    private <T> @Nullable T common(String name, Function<PostgresUrl, @Nullable T> part) {
+        List<T> values =
+                shards.stream().map(part).filter(Objects::nonNull).distinct().toList();
+        if (values.size() > 1) {
+            throw new IllegalArgumentException(
+                    "the URLs differ in their " + name + ", but all shards of a grid have the same");
+        }
+        return values.isEmpty() ? null : values.get(0);
+    }
+
+    /** Opens the administrator's connection to the primary of a shard, counted from 0. The caller closes it. */
+    public Connection connect(int shard) throws SQLException {
+        GridConfig grid = config();
+        return servers(grid).connect(grid.shards().get(shard), administrator(shard));
+    }
+
+    /** Says in sentences what {@link #apply} would create or change; empty if everything is there. Changes nothing on the servers. */
+    public List<String> plan() {
+        return onEachShard(config(), ShardServers::plan);
+    }
+
+    /** Creates the roles, the database, the settings and the tables that are missing. */
+    public Problems apply() {
+        GridConfig grid = config();
+        List<String> notPermitted = onEachShard(grid, ShardServers::prepare);
+        List<String> faults = ShardServers.faults(grid);
+        if (faults.isEmpty()) {
+            Throughline.migrate(folder.throughlineYaml(), null);
+        }
+        return new Problems(faults, notPermitted);
+    }
+
+    /** The SQL for an administrator who prepares the primaries with psql instead. It holds no password. */
+    public String script() {
+        return servers(config()).script();
+    }
+
+    private interface Work {
+        List<String> on(ShardServers servers, ShardConfig shard, Administrator administrator);
+    }
+
+    private List<String> onEachShard(GridConfig grid, Work work) {
+        ShardServers servers = servers(grid);
+        List<String> lines = new ArrayList<>();
+        for (int shard = 0; shard < grid.shards().size(); shard++) {
+            lines.addAll(work.on(servers, grid.shards().get(shard), administrator(shard)));
+        }
+        return lines;
+    }
+
+    private Administrator administrator(int shard) {
+        PostgresUrl url = shards.get(shard);
+        Secret password = Objects.requireNonNullElse(url.password(), new Secret(""));
+        return new Administrator(new Credentials(url.administrator(), password), url.database());
+    }
+
+    private GridConfig config() {
+        return new GridConfigReader().read(folder.throughlineYaml());
+    }
+
+    private ShardServers servers(GridConfig grid) {
+        return new ShardServers(grid, () -> {
+            try {
+                return folder.password("replicator");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}

@@ -1,0 +1,62 @@
+package io.throughline.member.init;
+
+import static java.util.stream.Collectors.joining;
+
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.Tls;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers of one shard, and how an administrator logs in there. What the URL doesn't say is null. Immutable.
+ *
+ * @param rootCertificate the file that {@code sslrootcert} names
+ */
+public record PostgresUrl(
+        List<HostAndPort> hosts,
+        @Nullable String user,
+        @Nullable Secret password,
+        @Nullable String database,
+        @Nullable Tls tls,
+        @Nullable Path rootCertificate) {
+
+    public PostgresUrl {
+        hosts = List.copyOf(hosts);
+    }
+
+    /**
+     * Reads a {@code postgresql://} or {@code postgres://} URL as libpq does.
+     *
+     * @throws IllegalArgumentException with what is wrong; the message never quotes a value, as that may be part of a password
+     */
+    public static PostgresUrl parse(String text) {
+        return UrlSyntax.parse(text);
+    }
+
+    public static PostgresUrl of(List<HostAndPort> hosts) {
+        return new PostgresUrl(hosts, null, null, null, null, null);
+    }
+
+    public PostgresUrl withUser(String other) {
+        return new PostgresUrl(hosts, other, password, database, tls, rootCertificate);
+    }
+
+    public PostgresUrl withPassword(Secret other) {
+        return new PostgresUrl(hosts, user, other, database, tls, rootCertificate);
+    }
+
+    /** The URL's user, or {@code postgres}. */
+    public String administrator() {
+        return user == null ? "postgres" : user;
+    }
+
+    /** For people to read: without the password and the parameters, and not percent-encoded. */
+    @Override
+    public String toString() {
+        return "postgresql://" + (user == null ? "" : user + "@")
+                + hosts.stream().map(HostAndPort::toString).collect(joining(","))
+                + (database == null ? "" : "/" + database);
+    }
+}

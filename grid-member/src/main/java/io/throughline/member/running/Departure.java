@@ -1,0 +1,100 @@
+package io.throughline.member.running;
+
+import com.hazelcast.cluster.Cluster;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.spi.properties.ClusterProperty;
+import com.hazelcast.spi.properties.HazelcastProperties;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a member out of the grid without clients noticing. Hazelcast's graceful shutdown migrates the partitions and then closes the
+ * connections at once. A client that has not yet learned the new owners loses the answers to its latest requests, and cannot know whether
+ * they were stored. So the member first becomes a lite member, which owns no partitions and forwards requests. It shuts down when every
+ * client has the new partition table and all forwarded requests have been answered.
+ */
+final class Departure {
+
+    private static final Logger log = LoggerFactory.getLogger(Departure.class);
+
+    /** Clients are told of moved partitions after 500 ms at most (Hazelcast 5.7, ClusterViewListenerService). */
+    private static final Duration UNTIL_CLIENTS_KNOW = Duration.ofSeconds(1);
+
+    /** How long forwarded requests may wait for their commits. After that, a client may be told that the outcome is unknown. */
+    private static final Duration UNTIL_ANSWERED = Duration.ofSeconds(5);
+
+    private static final Duration UNTIL_SENT = Duration.ofMillis(200);
+    private static final Duration LOOK = Duration.ofMillis(5);
+
+    private final HazelcastInstance hazelcast;
+    private final Duration within;
+
+    Departure(HazelcastInstance hazelcast) {
+        this.hazelcast = hazelcast;
+        this.within = within(hazelcast.getConfig());
+    }
+
+    /** To be called before the member starts: one setting bounds both ways of handing over. */
+    static void prepare(Config config) {
+        config.setProperty(
+                ClusterProperty.DEMOTE_MAX_WAIT.getName(),
+                Long.toString(within(config).toSeconds()));
+    }
+
+    private static Duration within(Config config) {
+        return Duration.ofSeconds(
+                new HazelcastProperties(config).getSeconds(ClusterProperty.GRACEFUL_SHUTDOWN_MAX_WAIT));
+    }
+
+    /** How long handing over may take; {@code hazelcast.graceful.shutdown.max.wait}. */
+    Duration within() {
+        return within;
+    }
+
+    /** False if it took longer than allowed, and so may have left without handing all over. */
+    boolean go() {
+        long start = System.nanoTime();
+        if (handOver()) {
+            pause(UNTIL_CLIENTS_KNOW);
+            awaitAnswers();
+            pause(UNTIL_SENT);
+            hazelcast.shutdown();
+            return true;
+        }
+        hazelcast.shutdown();
+        // Hazelcast doesn't say whether it handed all over: it gives up, in silence, when its time is over.
+        return Duration.ofNanos(System.nanoTime() - start).compareTo(within) < 0;
+    }
+
+    /** False where there is no one to hand over to, or it took too long. */
+    private boolean handOver() {
+        Cluster cluster = hazelcast.getCluster();
+        try {
+            cluster.demoteLocalDataMember();
+            return true;
+        } catch (RuntimeException e) {
+            log.info("Not handed over before leaving, as the last member can't: {}", e.getMessage());
+            return false;
+        }
+    }
+
+    /** The count includes Hazelcast's own calls to other members, so it is enough to see zero once. */
+    private void awaitAnswers() {
+        MemberInternals member = MemberInternals.of(hazelcast);
+        long deadline = System.nanoTime() + UNTIL_ANSWERED.toNanos();
+        while (member.pendingInvocations() > 0 && System.nanoTime() - deadline < 0) {
+            pause(LOOK);
+        }
+    }
+
+    private static void pause(Duration time) {
+        try {
+            Thread.sleep(time.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

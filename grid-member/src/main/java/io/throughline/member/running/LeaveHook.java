@@ -1,0 +1,69 @@
+package io.throughline.member.running;
+
+import io.throughline.member.log.MemberLog;
+import io.throughline.member.process.ExitCode;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles SIGTERM and SIGINT. The member shuts down gracefully, and the process ends with the resulting exit code instead of the JVM's
+ * 143. A second signal changes nothing, because the JVM runs its hooks only once. A shutdown that hangs is ended by a timeout.
+ */
+public final class LeaveHook implements Runnable {
+
+    private final AtomicReference<@Nullable GridMember> serving = new AtomicReference<>();
+    private volatile boolean decided;
+
+    public static LeaveHook install() {
+        LeaveHook hook = new LeaveHook();
+        Runtime.getRuntime().addShutdownHook(new Thread(hook, "leave"));
+        return hook;
+    }
+
+    public void serving(GridMember member) {
+        serving.set(member);
+    }
+
+    /** The process is about to end with an exit code of its own. */
+    public void decided() {
+        decided = true;
+    }
+
+    @Override
+    public void run() {
+        if (decided) {
+            MemberLog.end();
+            return;
+        }
+        GridMember member = serving.get();
+        if (member == null) {
+            // Still starting: it has served nothing, and others see it go as they'd see it crash.
+            end(ExitCode.LEFT_IN_ORDER);
+            return;
+        }
+        endAfter(member.leaveBound());
+        end(member.leave());
+    }
+
+    private static void endAfter(Duration bound) {
+        Thread watch = new Thread(
+                () -> {
+                    try {
+                        Thread.sleep(bound.toMillis());
+                        end(ExitCode.LEFT_IN_HASTE);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                "leave-bound");
+        watch.setDaemon(true);
+        watch.start();
+    }
+
+    private static void end(ExitCode code) {
+        MemberLog.end();
+        System.out.flush();
+        Runtime.getRuntime().halt(code.status());
+    }
+}

@@ -1,0 +1,218 @@
+package io.throughline.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.throughline.localpostgres.handmade.HandMadeServer;
+import io.throughline.mapstore.admin.Inspection;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.internal.Finding;
+import io.throughline.member.init.GridSetup;
+import io.throughline.member.init.PostgresUrl;
+import io.throughline.member.process.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code init} and {@code doctor} on one server, with the rights that a managed service gives its administrator. */
+class ManagedServerTest {
+
+    private static final String PASSWORD = "s3cret/@";
+
+    private static HandMadeServer server;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void start() {
+        server = HandMadeServer.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void only_an_administrator_and_a_database_of_its_own() {
+        server.execute(
+                "postgres",
+                "DROP DATABASE IF EXISTS shop WITH (FORCE)",
+                "DROP DATABASE IF EXISTS throughline WITH (FORCE)",
+                "DROP ROLE IF EXISTS throughline, throughline_owner, admin");
+        addAdministrator(server);
+    }
+
+    private static void addAdministrator(HandMadeServer to) {
+        to.execute(
+                "postgres",
+                "CREATE ROLE admin LOGIN CREATEROLE CREATEDB PASSWORD '" + PASSWORD + "'",
+                "CREATE DATABASE shop OWNER admin");
+    }
+
+    private static String url(HandMadeServer of, String rest) {
+        return "postgresql://admin:s3cret%2F%40@" + of.address() + rest;
+    }
+
+    private InitRun apply(String url, String... options) {
+        return InitRun.of(
+                folder,
+                Stream.concat(
+                                Stream.of("--postgres", url, "--members", "127.0.0.1:5901", "--apply"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static String roles() {
+        return server.one("SELECT string_agg(rolname, ' ' ORDER BY rolname) FROM pg_roles WHERE rolname !~ '^pg_'");
+    }
+
+    @Test
+    void a_database_that_exists_gets_the_schemas_and_keeps_its_owner_and_rights() throws IOException {
+        server.execute("postgres", "ALTER DATABASE shop SET synchronous_commit = off");
+
+        InitRun run = apply(url(server, "/shop?sslmode=disable"), "--durability", "provider");
+
+        assertThat(run.status()).as(run.remarks()).isZero();
+        assertThat(run.remarks()).contains(Durability.PROVIDER.promise()).doesNotContain("s3cret", "superuser");
+        assertThat(server.one("shop", "SELECT count(*) FROM kv.entries")).isEqualTo("0");
+        assertThat(server.one("SELECT datdba::regrole || ' ' || datacl::text FROM pg_database WHERE datname = 'shop'"))
+                .isEqualTo("admin {=Tc/admin,admin=CTc/admin,throughline_owner=C/admin}");
+        assertThat(roles()).isEqualTo("admin postgres throughline throughline_owner");
+        assertThat(server.one("SELECT pg_has_role('throughline', 'pg_read_all_stats', 'MEMBER')"))
+                .isEqualTo("f");
+        assertThat(server.one("SELECT rolconfig FROM pg_roles WHERE rolname = 'throughline'"))
+                .isEqualTo("{synchronous_commit=on}");
+        assertThat(folder.resolve("throughline.yaml")).content().contains("\nconnections:\n  tls: disable\n");
+        assertThat(folder.resolve("secrets/replicator.password")).doesNotExist();
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("s3cret"));
+        }
+    }
+
+    @Test
+    void the_plan_changes_nothing_and_is_empty_once_it_is_applied() throws IOException {
+        GridSetup setup = new GridSetup(folder, List.of(PostgresUrl.parse(url(server, "/throughline"))));
+        setup.writeConfig(null, Durability.SINGLE, 1);
+
+        assertThat(String.join("\n", setup.plan()))
+                .contains("Create the role throughline_owner", "Create the database throughline")
+                .contains("Create the schemas throughline, kv, documents, blobs");
+        assertThat(roles()).isEqualTo("admin postgres");
+
+        assertThat(setup.apply()).isEqualTo(new GridSetup.Problems(List.of(), List.of()));
+        assertThat(setup.plan()).isEmpty();
+        assertThat(server.one("SELECT has_database_privilege('public', 'throughline', 'CONNECT')"))
+                .isEqualTo("f");
+    }
+
+    /** PostgreSQL 16 changed what CREATEROLE allows. */
+    @Test
+    void the_same_rights_are_enough_on_postgresql_15() {
+        Path programs = HandMadeServer.installedPrograms();
+        assumeTrue(Files.isDirectory(programs), "Debian's package postgresql-15 is not installed");
+        try (HandMadeServer old = HandMadeServer.start(programs)) {
+            addAdministrator(old);
+
+            InitRun run = apply(url(old, "/shop"), "--database", "grid", "--durability", "single");
+
+            assertThat(run.status()).as(run.remarks()).isZero();
+            assertThat(old.one("SELECT datdba::regrole FROM pg_database WHERE datname = 'grid'"))
+                    .isEqualTo("throughline_owner");
+            assertThat(old.one("shop", "SELECT to_regnamespace('kv') IS NULL")).isEqualTo("t");
+        }
+    }
+
+    @Test
+    void one_host_without_durability_is_told_the_choices_and_the_answer_is_added_to_the_file() {
+        InitRun asked = apply(url(server, "/shop"));
+
+        assertThat(asked.remarks()).contains("--durability provider", "--durability single", "--durability standbys");
+        assertThat(asked.status()).isEqualTo(ExitCode.START_REFUSED.status());
+        assertThat(roles()).isEqualTo("admin postgres");
+
+        InitRun answered = apply(url(server, "/shop"), "--durability", "single");
+        assertThat(answered.status()).as(answered.remarks()).isZero();
+        assertThat(folder.resolve("throughline.yaml")).content().contains("\ndurability: single ");
+
+        InitRun other = apply(url(server, "/shop"), "--durability", "provider");
+        assertThat(other.remarks()).contains("says single where --durability says provider");
+        assertThat(other.status()).isEqualTo(ExitCode.CONFIG.status());
+    }
+
+    @Test
+    void an_administrator_who_may_not_grant_on_the_database_changes_nothing() {
+        server.execute("postgres", "ALTER DATABASE shop OWNER TO postgres");
+
+        InitRun run = apply(url(server, "/shop"), "--durability", "provider");
+
+        assertThat(run.remarks()).contains("GRANT CREATE ON DATABASE shop TO throughline_owner");
+        assertThat(run.status()).isEqualTo(ExitCode.START_REFUSED.status());
+        assertThat(roles()).isEqualTo("admin postgres");
+    }
+
+    @Test
+    void what_the_administrator_may_not_set_is_reported_with_its_statement() {
+        try (HandMadeServer primary = HandMadeServer.start("full_page_writes = off");
+                HandMadeServer standby = primary.standby("zone_b")) {
+            addAdministrator(primary);
+            primary.execute("postgres", "GRANT pg_monitor TO admin WITH ADMIN OPTION");
+
+            InitRun run = apply(url(primary, "," + standby.address() + "/shop"));
+
+            assertThat(run.status()).isEqualTo(ExitCode.START_REFUSED.status());
+            assertThat(run.remarks())
+                    .contains("Grant pg_monitor to throughline")
+                    .contains("admin may not run: ALTER SYSTEM SET full_page_writes = 'on'")
+                    .contains("admin may not run: ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (zone_b)'")
+                    .contains("admin may not run: CREATE ROLE replicator LOGIN REPLICATION PASSWORD '…'");
+
+            InitRun provided = apply(url(primary, "," + standby.address() + "/shop"), "--durability", "provider");
+            assertThat(provided.status()).as(provided.remarks()).isZero();
+        }
+    }
+
+    /** As on Aurora, where the functions that report on WAL raise errors. */
+    @Test
+    void doctor_says_what_safe_means_and_needs_neither_wal_functions_nor_settings() {
+        server.execute("shop", "REVOKE SELECT ON pg_settings FROM PUBLIC", "GRANT SELECT ON pg_settings TO admin", """
+                DO $$ DECLARE name regprocedure; BEGIN
+                    FOR name IN SELECT oid FROM pg_proc WHERE proname ~ '^pg_.*(wal|replication|control)' LOOP
+                        EXECUTE format('REVOKE EXECUTE ON FUNCTION %s FROM PUBLIC', name);
+                    END LOOP;
+                END $$""");
+        InitRun run = apply(url(server, "/shop"), "--durability", "provider");
+        assertThat(run.status()).as(run.remarks()).isZero();
+
+        List<Finding> findings = Inspection.ofServers(new GridConfigReader().read(folder.resolve("throughline.yaml")))
+                .findings();
+
+        assertThat(findings).extracting(Finding::level).containsOnly(Finding.Level.FINE);
+        assertThat(findings).extracting(Finding::check).containsExactly("durability", "settings");
+        assertThat(findings.get(0).text()).contains(Durability.PROVIDER.promise());
+        assertThat(findings.get(1).text()).startsWith("not looked at: ");
+    }
+
+    @Test
+    void a_url_that_is_misplaced_or_wrong_is_not_printed() {
+        for (String[] arguments : List.of(
+                new String[] {url(server, "/shop")},
+                new String[] {"--shard", "admin:s3cret@db/shop"},
+                new String[] {"--postgres", url(server, "/shop?options=x")})) {
+            InitRun run = InitRun.of(folder, arguments);
+
+            assertThat(run.status()).isEqualTo(ExitCode.USAGE.status());
+            assertThat(run.remarks() + run.output()).isNotEmpty().doesNotContain("s3cret");
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.throughline.member.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.throughline.member.process.ExitCode;
+import io.throughline.member.process.MemberStartException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MemberJarsTest {
+
+    @TempDir
+    Path config;
+
+    private Path folder;
+
+    @BeforeEach
+    void createFolder() throws IOException {
+        folder = Files.createDirectory(config.resolve("member-jars"));
+    }
+
+    @Test
+    void without_jars_the_member_keeps_its_class_loader() throws IOException {
+        Files.writeString(folder.resolve("README"), "text");
+        Files.writeString(folder.resolve("._shop.jar"), "what macOS leaves beside a file");
+
+        assertThat(MemberJars.load(folder)).isEmpty();
+        assertThat(MemberJars.load(config.resolve("absent"))).isEmpty();
+    }
+
+    @Test
+    void the_first_jar_by_name_wins() throws IOException {
+        jar("b.jar", "which");
+        jar("a 1.jar", "which");
+
+        try (InputStream which = MemberJars.load(folder).orElseThrow().getResourceAsStream("which")) {
+            assertThat(which).hasContent("a 1.jar");
+        }
+    }
+
+    @Test
+    void a_jar_that_is_removed_after_the_start_is_still_searched() throws IOException {
+        Path jar = jar("shop.jar", "which");
+        ClassLoader loader = MemberJars.load(folder).orElseThrow();
+
+        Files.delete(jar);
+
+        assertThat(loader.getResource("which")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 60})
+    void an_empty_or_truncated_jar_is_refused(int length) throws IOException {
+        Path jar = jar("shop.jar", "Shop.class");
+        Files.write(jar, Arrays.copyOf(Files.readAllBytes(jar), length));
+
+        assertRefused(jar + " is not a jar, or is damaged");
+    }
+
+    @Test
+    void a_jar_that_cannot_be_read_is_refused() throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("shop.jar"), config.resolve("gone.jar"));
+
+        assertRefused(link + " is not a file that this user can read");
+    }
+
+    @Test
+    void an_executable_spring_boot_jar_is_refused() throws IOException {
+        jar("shop.jar", "BOOT-INF/classes/Shop.class");
+
+        assertRefused("Use the plain jar");
+    }
+
+    @Test
+    void a_file_in_place_of_the_folder_is_refused() throws IOException {
+        Files.delete(folder);
+        Files.writeString(folder, "a jar that was copied before the folder existed");
+
+        assertRefused(folder + " is not a folder");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "member-jars", "member-jars/shop.jar"})
+    void what_every_user_can_write_to_is_refused(String name) throws IOException {
+        jar("shop.jar", "Shop.class");
+        Files.setPosixFilePermissions(config.resolve(name), PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        assertRefused("every user can write to " + config.resolve(name) + ",");
+    }
+
+    private void assertRefused(String text) {
+        assertThatThrownBy(() -> MemberJars.load(folder))
+                .hasMessageContaining(text)
+                .isInstanceOfSatisfying(
+                        MemberStartException.class,
+                        refusal -> assertThat(refusal.exitCode()).isEqualTo(ExitCode.CONFIG));
+    }
+
+    /** Writes a jar with one entry, which holds the jar's name. */
+    private Path jar(String name, String entry) throws IOException {
+        Path file = folder.resolve(name);
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
+            jar.putNextEntry(new JarEntry(entry));
+            jar.write(name.getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
+    }
+}

@@ -1,0 +1,4 @@
+package com.hazelcast.other;
+
+/** A class that only the Hazelcast in a user's fat jar has. */
+public class OtherVersion {}

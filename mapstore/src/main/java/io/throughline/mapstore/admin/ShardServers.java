@@ -1,0 +1,66 @@
+package io.throughline.mapstore.admin;
+
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.schema.ServerCheck;
+import io.throughline.mapstore.schema.ServerPreparation;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * PostgreSQL servers that exist, and are to be the shards of a grid. Methods that take an administrator throw a {@link
+ * io.throughline.mapstore.StartRefusedException} if the shard can't be prepared. Not thread-safe.
+ */
+public final class ShardServers {
+
+    private final ServerPreparation preparation;
+
+    /**
+     * @param replicator gives the password of the role with which standbys follow; asked only if the grid has standbys
+     * @throws io.throughline.mapstore.GridConfigException if the config has no migration section, which says who owns the tables
+     */
+    public ShardServers(GridConfig config, Supplier<Secret> replicator) {
+        this.preparation = new ServerPreparation(config, replicator);
+    }
+
+    /** Returns the psql script that creates the roles, database and settings on each shard's primary. It contains no password. */
+    public String script() {
+        return preparation.script();
+    }
+
+    /** Opens a connection to the shard's primary, which the caller closes. */
+    public Connection connect(ShardConfig shard, Administrator administrator) throws SQLException {
+        return preparation.connect(shard, administrator);
+    }
+
+    /** Says in sentences what {@link #prepare} and the migration after it would do. Changes nothing. */
+    public List<String> plan(ShardConfig shard, Administrator administrator) {
+        return preparation.plan(shard, administrator);
+    }
+
+    /**
+     * Creates the roles and the database, and brings the settings into force on the primary and its standbys.
+     *
+     * @return what the administrator may not do, each with its statement
+     */
+    public List<String> prepare(ShardConfig shard, Administrator administrator) {
+        return preparation.run(shard, administrator);
+    }
+
+    /**
+     * Describes everything that would stop a member from starting or break a promise, each with its shard, server and remedy. Each server
+     * can take up to {@code connections.connect-timeout}.
+     */
+    public static List<String> faults(GridConfig config) {
+        return ServerCheck.faults(config);
+    }
+
+    /** Describes, in the same form, problems of the standbys that do not make writes unsafe. */
+    public static List<String> warnings(GridConfig config) {
+        return ServerCheck.warnings(config);
+    }
+}

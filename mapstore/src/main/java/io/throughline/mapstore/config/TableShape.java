@@ -1,0 +1,70 @@
+package io.throughline.mapstore.config;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A user's table as PostgreSQL's catalog and throughline.yaml describe it together.
+ *
+ * @param name the table with its schema, as it stands in SQL
+ * @param view whether it is a view or a materialized view, which is only read
+ * @param longestKey the most characters that the key column takes, or 0 if it has no such limit
+ * @param keyFromSequence whether the key column takes its values from a sequence
+ * @param columns those that values have, in the table's order
+ */
+public record TableShape(
+        String name, boolean view, Column key, int longestKey, boolean keyFromSequence, List<Column> columns) {
+
+    /** The types that Throughline tells apart. A domain has the kind of its base type, and an array has that of its elements. */
+    public enum Kind {
+        BOOLEAN,
+        SMALLINT,
+        INTEGER,
+        BIGINT,
+        REAL,
+        DOUBLE,
+        NUMERIC,
+        TEXT,
+        UUID,
+        BYTEA,
+        JSON,
+        DATE,
+        TIME,
+        TIMESTAMP,
+        TIMESTAMPTZ,
+        /** Every other type, such as an enum or an interval. Its values travel as PostgreSQL's text for them. */
+        OTHER;
+
+        /** Returns the format of the keys that a column of this kind has, if it can be a key. */
+        public Optional<KeyFormat> keyFormat() {
+            return Optional.ofNullable(
+                    switch (this) {
+                        case SMALLINT, INTEGER -> KeyFormat.INTEGER;
+                        case BIGINT -> KeyFormat.LONG;
+                        case TEXT -> KeyFormat.TEXT;
+                        case UUID -> KeyFormat.UUID;
+                        default -> null;
+                    });
+        }
+    }
+
+    /**
+     * @param field the column's name in values
+     * @param writable whether a put writes the column. The key column is written from the key instead.
+     */
+    public record Column(String name, String field, Kind kind, boolean array, boolean notNull, boolean writable) {
+
+        public String quotedName() {
+            return quoted(name);
+        }
+    }
+
+    public TableShape {
+        columns = List.copyOf(columns);
+    }
+
+    public static String quoted(String identifier) {
+        return '"' + identifier.replace("\"", "\"\"") + '"';
+    }
+}

@@ -1,0 +1,47 @@
+package io.throughline.mapstore.config;
+
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What throughline.yaml says about a map whose rows are in one of the user's own tables.
+ *
+ * @param table the table's name as the file has it
+ * @param keyColumn null for the primary key
+ * @param shard the one shard that has the table
+ * @param allowInserts whether a put may insert a key although the key column takes its values from a sequence
+ * @param recordType the type name of the Compact records with {@code value-format: columns}, and null with {@code json}
+ * @param columns the columns that the file mentions, by their names
+ * @param shape null until the table has been looked up on its shard
+ */
+public record UserTableConfig(
+        String table,
+        @Nullable String keyColumn,
+        String shard,
+        boolean readOnly,
+        boolean allowInserts,
+        @Nullable String recordType,
+        Map<String, ColumnRule> columns,
+        @Nullable TableShape shape) {
+
+    /** @param field the column's name in values */
+    public record ColumnRule(String field, boolean readOnly, boolean omit) {}
+
+    public UserTableConfig {
+        columns = Map.copyOf(columns);
+    }
+
+    public ColumnRule ruleOf(String column) {
+        return columns.getOrDefault(column, new ColumnRule(column, false, false));
+    }
+
+    UserTableConfig with(TableShape found) {
+        return new UserTableConfig(table, keyColumn, shard, readOnly, allowInserts, recordType, columns, found);
+    }
+
+    /** @throws NullPointerException if the table has not been looked up */
+    public TableShape knownShape() {
+        return Objects.requireNonNull(shape, "the table has not been looked up on its shard");
+    }
+}

@@ -1,0 +1,11 @@
+package io.throughline.mapstore.config;
+
+/** What the calls on a whole map see, such as {@code size}, queries, iterators and {@code clear}. */
+public enum WholeMapCalls {
+    /** They see all rows. */
+    STORED,
+    /** They see only the entries that are in memory, as in every Hazelcast map with a map store. */
+    MEMORY,
+    /** They fail. */
+    REFUSE
+}

@@ -1,0 +1,5 @@
+/** Reads the changes that others make on a shard, and decides how long memory may be trusted (docs/outside-writes.md). */
+@NullMarked
+package io.throughline.mapstore.feed;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,266 @@
+package io.throughline.mapstore.hazelcast;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.config.SplitBrainProtectionConfig;
+import com.hazelcast.instance.BuildInfoProvider;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
+import com.hazelcast.internal.util.executor.ManagedExecutorService;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.PatchStatus;
+import io.throughline.mapstore.PatchStatus.State;
+import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.correction.JoinCheck;
+import io.throughline.mapstore.hazelcast.correction.MergeFilter;
+import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
+import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
+import io.throughline.mapstore.hazelcast.feature.ClassAdvice;
+import io.throughline.mapstore.hazelcast.feature.GetCounts;
+import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
+import io.throughline.mapstore.hazelcast.feature.WholeMaps;
+import io.throughline.mapstore.hazelcast.feature.heap.HeapGuard;
+import io.throughline.mapstore.hazelcast.feature.stored.StoredCalls;
+import io.throughline.mapstore.hazelcast.shared.PatchStates;
+import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.writer.GridMembers;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Installs the {@link Patch}es into one member, and reports which of them it has. {@link PatchedNode} has installed those that must be in
+ * place before the member's network starts. A patch that cannot be installed stops the member only if a map cannot work without it.
+ *
+ * <p>One thread calls {@link #guardJoins}, {@link #storePool} and {@link #install}, in this order, before the member joins. The other
+ * methods are thread-safe.
+ */
+public final class Patches implements AutoCloseable {
+
+    /** What {@link GridOperations} installs. */
+    private static final Patch[] OF_MAP_OPERATIONS = {
+        Patch.AT_MOST_ONCE,
+        Patch.TRANSACTION_READS,
+        Patch.TRANSACTION_LOCKS,
+        Patch.PROCESSOR_VALUES,
+        Patch.BACKUP_VALUES,
+        Patch.TIME_TO_LIVE,
+        Patch.INPUT_CHECK,
+        Patch.TOLERANT_INDEXES,
+        Patch.ORDERED_LOAD_ALL,
+        Patch.TRANSIENT_PUT_CHECK,
+        Patch.DIRECT_HITS,
+        Patch.REFRESH_AHEAD,
+        Patch.MAP_LOADING,
+        Patch.ROW_EXPIRY,
+        Patch.USER_TABLES,
+        Patch.CHANGE_FEED,
+        Patch.GET_COUNTS
+    };
+
+    /** What {@link StackingExecutor} installs. */
+    private static final Patch[] OF_STORE_EXECUTOR = {
+        Patch.DUPLICATE_RETRIES,
+        Patch.BULK_WRITE_FAILURES,
+        Patch.STACKED_STORES,
+        Patch.EARLY_LOADS,
+        Patch.SHARED_COMMITS
+    };
+
+    private static final String NO_LISTENER =
+            "this member has no ThroughlineListener, so it joined and began its first map unpatched";
+    private static final long CHECK_EVERY_NANOS = 50_000_000;
+
+    private final MemberInternals member;
+    private final NodeEngineImpl engine;
+    private final GridConfig config;
+    private final PatchStates states;
+    private final boolean joinedAlready;
+    private volatile boolean closed;
+
+    public Patches(MemberInternals member, GridConfig config) {
+        this.member = member;
+        this.engine = member.engine();
+        this.config = config;
+        this.joinedAlready = member.isJoined();
+        PatchStates ofPatchedNode = engine.getServiceOrNull(PatchStates.SERVICE_NAME);
+        this.states = ofPatchedNode == null ? new PatchStates(config.switchedOff()) : ofPatchedNode;
+        if (joinedAlready) {
+            refuseMapsThatNeedPatches(NO_LISTENER);
+        } else if (BuildInfoProvider.getBuildInfo().isEnterprise()) {
+            refuseMapsThatNeedPatches("this member runs Hazelcast Enterprise");
+        }
+    }
+
+    /**
+     * Without {@link Patch#ROW_EXPIRY} the store would never learn a time to live, and would make every entry permanent. Without
+     * {@link Patch#USER_TABLES} memory would hold a value as it was put, and not its row. Without {@link Patch#CHANGE_FEED} no change
+     * would be seen at once.
+     */
+    private void refuseMapsThatNeedPatches(String reason) {
+        for (GridMapConfig map : config.tables()) {
+            if (map.rowsExpire()) {
+                throw refusal(map, "has entry-ttl: row", Patch.ROW_EXPIRY, reason);
+            }
+            if (map.hasUserTable()) {
+                throw refusal(map, "names a table", Patch.USER_TABLES, reason);
+            }
+            if (map.isWatched()) {
+                throw refusal(map, "has outside-writes: seen-at-once", Patch.CHANGE_FEED, reason);
+            }
+        }
+    }
+
+    private StartRefusedException refusal(GridMapConfig map, String setting, Patch patch, String reason) {
+        return new StartRefusedException(map.setting() + " " + setting + " in " + config.file()
+                + ", which needs the patch " + patch.key() + ", but " + reason + ". See docs/stock-member.md");
+    }
+
+    /** Has the member show which grid it belongs to, and keep apart from the members of other grids. */
+    public void guardJoins(GridMembers members) {
+        if (joinedAlready) {
+            states.mark(State.MISSING, NO_LISTENER, Patch.JOIN_CHECK, Patch.MERGE_CHECK);
+            return;
+        }
+        Node node = engine.getNode();
+        members.attributes().forEach(node.getLocalMember()::setAttribute);
+        states.install(() -> JoinCheck.putInto(node, members), Patch.JOIN_CHECK);
+        if (node.getJoiner() instanceof TcpIpJoiner joiner) {
+            states.install(() -> MergeFilter.putInto(node, joiner, members), Patch.MERGE_CHECK);
+        } else if (node.getJoiner() == null) {
+            states.mark(State.NOT_NEEDED, "this member looks for no others", Patch.MERGE_CHECK);
+        } else {
+            states.mark(State.MISSING, "this member finds others by multicast instead of tcp-ip", Patch.MERGE_CHECK);
+        }
+    }
+
+    /** Must be called before {@link #install}, which reports this patch too. */
+    public void answerFromRows(StoredCalls calls) {
+        if (states.install(calls::install, Patch.WHOLE_MAP_CALLS) && joinedAlready) {
+            states.mark(State.MISSING, NO_LISTENER, Patch.WHOLE_MAP_CALLS);
+        }
+    }
+
+    /** Makes the pool on which stores and loads wait if no lane runs them. */
+    public Executor storePool() {
+        if (StorePool.register(member, config.partitions(), !states.isSwitchedOff(Patch.STORE_POOL))) {
+            states.mark(State.ACTIVE, "", Patch.STORE_POOL);
+        } else {
+            states.mark(State.MISSING, "another map's store had started Hazelcast's own pool", Patch.STORE_POOL);
+        }
+        ManagedExecutorService pool = engine.getExecutionService().getExecutor(StorePool.NAME);
+        if (pool.getMaximumPoolSize() >= config.partitions()) {
+            states.mark(State.ACTIVE, "", Patch.STORE_POOL_SIZE);
+        } else {
+            states.mark(
+                    State.MISSING,
+                    "the pool " + StorePool.NAME + " has only " + pool.getMaximumPoolSize() + " threads",
+                    Patch.STORE_POOL_SIZE);
+        }
+        return pool;
+    }
+
+    /**
+     * Installs the remaining patches, and reports all of them in the log and in the member's attributes.
+     *
+     * @param refreshed returns null for a map without {@code refresh-ahead}
+     * @param settings of all maps that are written through
+     * @return whether whole maps can be loaded
+     */
+    public boolean install(
+            MapLanes mapLanes,
+            HeapGuard heap,
+            Function<String, @Nullable RefreshAhead> refreshed,
+            WholeMaps wholeMaps,
+            GetCounts counts,
+            List<MapConfig> settings) {
+        Predicate<String> maps = config.storedMaps();
+        boolean limited = states.install(
+                () -> heap.start(failure -> states.failed(failure, Patch.HEAP_LIMITS)), Patch.HEAP_LIMITS);
+        boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
+        boolean canLoad = states.install(
+                () -> GridOperations.putInto(engine, maps, refreshed, wholeMaps, counts, directHits),
+                OF_MAP_OPERATIONS);
+        if (!canLoad) {
+            refuseMapsThatNeedPatches("this Hazelcast differs from 5.7.0");
+        }
+        EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
+        states.install(
+                () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
+                OF_STORE_EXECUTOR);
+        states.install(PrematureDelete::link, Patch.CONDITIONAL_REMOVE);
+        states.install(() -> ClassAdvice.putInto(engine.getNode()), Patch.CLASS_ADVICE);
+        judgeSettings(settings);
+        if (joinedAlready) {
+            // The first map keeps Hazelcast's indexes, operations and first record store. Connected clients get no
+            // gate.
+            if (canLoad) {
+                states.mark(State.MISSING, NO_LISTENER, OF_MAP_OPERATIONS);
+            }
+            if (limited) {
+                states.mark(State.MISSING, NO_LISTENER, Patch.HEAP_LIMITS);
+            }
+        } else {
+            PatchAttributes.of(states.all()).forEach(engine.getLocalMember()::setAttribute);
+        }
+        states.logAll();
+        Set<ShardLanes> lanes = Set.copyOf(mapLanes.byPartition());
+        Thread watch = new Thread(() -> watch(lanes, earlyLoads), "throughline-stores");
+        watch.setDaemon(true);
+        watch.start();
+        return canLoad;
+    }
+
+    /** Two corrections depend on Hazelcast's configuration. */
+    private void judgeSettings(List<MapConfig> maps) {
+        Config hazelcast = engine.getConfig();
+        if (hazelcast.getAdvancedNetworkConfig().isEnabled()) {
+            states.mark(State.NOT_NEEDED, "advanced-network is enabled", Patch.MEMBER_CONNECTIONS);
+        }
+        List<SplitBrainProtectionConfig> protections = maps.stream()
+                .map(MapConfig::getSplitBrainProtectionName)
+                .filter(Objects::nonNull)
+                .map(hazelcast::findSplitBrainProtectionConfig)
+                .toList();
+        if (protections.isEmpty()) {
+            states.mark(State.NOT_NEEDED, "a grid of one member needs no heartbeats", Patch.HEARTBEAT_CHECK);
+        } else if (protections.stream().allMatch(each -> each.getFunctionImplementation() instanceof RecentlyHeard)) {
+            states.mark(State.ACTIVE, "", Patch.HEARTBEAT_CHECK);
+        } else {
+            states.mark(
+                    State.MISSING,
+                    "the split-brain protection comes from Hazelcast's configuration, and not from grid-member or Throughline.join",
+                    Patch.HEARTBEAT_CHECK);
+        }
+    }
+
+    /** The speed-ups leave work to threads that can get stuck. This thread hands such work to others. */
+    private void watch(Set<ShardLanes> lanes, EarlyLoads earlyLoads) {
+        while (!closed) {
+            LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
+            lanes.forEach(ShardLanes::checkProgress);
+            earlyLoads.checkProgress();
+            PatchedNode.checkProgress(engine.getNode());
+        }
+    }
+
+    public List<PatchStatus> statuses() {
+        return states.all();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,84 @@
+package io.throughline.mapstore.hazelcast.access;
+
+import com.hazelcast.client.impl.ClientDelegatingFuture;
+import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
+import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.MapGetCodec;
+import com.hazelcast.client.impl.spi.impl.ClientInvocation;
+import com.hazelcast.client.impl.spi.impl.ClientInvocationFuture;
+import com.hazelcast.client.map.impl.nearcache.NearCachedClientMapProxy;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.ThreadUtil;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.internal.Serialized;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a key from the member that owns it, never from the client's Near Cache. Thread-safe.
+ *
+ * <p>A Near Cache can stay wrong for ever: it remembers that a key is absent, and a member sends no invalidation for a row that was
+ * written straight to the shard. Hazelcast's API has no get that skips the Near Cache, so this class sends the request itself.
+ */
+public interface CacheReader {
+
+    CompletableFuture<Object> get(Object key);
+
+    static CacheReader of(HazelcastInstance hazelcast, IMap<Object, Object> map) {
+        // Only a client can have a Near Cache: a member refuses to start with one on a map of the grid.
+        if (hazelcast instanceof HazelcastClientProxy proxy && map instanceof NearCachedClientMapProxy) {
+            HazelcastClientInstanceImpl client = proxy.client;
+            return key -> fromOwner(client, map.getName(), key);
+        }
+        return key -> map.getAsync(key).toCompletableFuture();
+    }
+
+    /**
+     * As {@link #of}, but values come as {@link Serialized}. Hazelcast would deserialize them on a response thread, where a Compact
+     * object of a new class would wait for its schema, and so for that same thread.
+     */
+    static CacheReader ofSerialized(HazelcastInstance hazelcast, String map) {
+        if (hazelcast instanceof HazelcastClientProxy proxy) {
+            return key -> ask(proxy.client, map, key)
+                    .thenApplyAsync(answer -> serialized(MapGetCodec.decodeResponse(answer)), Runnable::run);
+        }
+        NodeEngineImpl engine = MemberInternals.of(hazelcast).engine();
+        MapServiceContext maps =
+                engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
+        return key -> {
+            Data data = engine.toData(key);
+            MapOperation get = maps.getMapOperationProvider(map).createGetOperation(map, data);
+            get.setThreadId(ThreadUtil.getThreadId());
+            return engine.getOperationService()
+                    .createInvocationBuilder(
+                            MapService.SERVICE_NAME,
+                            get,
+                            engine.getPartitionService().getPartitionId(data))
+                    .setResultDeserialized(false)
+                    .<Data>invoke()
+                    .thenApplyAsync(CacheReader::serialized, Runnable::run);
+        };
+    }
+
+    private static @Nullable Object serialized(@Nullable Data value) {
+        return value == null ? null : Serialization.fromHazelcast(value);
+    }
+
+    private static CompletableFuture<Object> fromOwner(HazelcastClientInstanceImpl client, String map, Object key) {
+        return new ClientDelegatingFuture<>(
+                ask(client, map, key), client.getSerializationService(), MapGetCodec::decodeResponse);
+    }
+
+    private static ClientInvocationFuture ask(HazelcastClientInstanceImpl client, String map, Object key) {
+        Data data = client.getSerializationService().toData(key);
+        int partition = client.getClientPartitionService().getPartitionId(data);
+        ClientMessage request = MapGetCodec.encodeRequest(map, data, ThreadUtil.getThreadId());
+        return new ClientInvocation(client, request, map, partition).invoke();
+    }
+}

@@ -1,0 +1,34 @@
+package io.throughline.mapstore.hazelcast.access;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.internal.util.HashUtil;
+import com.hazelcast.internal.util.ThreadUtil;
+import com.hazelcast.spi.impl.SerializationServiceSupport;
+import java.nio.ByteOrder;
+
+/** Internal functions of Hazelcast that have no public counterpart. Stateless. */
+public final class HazelcastRuntime {
+
+    private HazelcastRuntime() {}
+
+    public static boolean isRunningOnPartitionThread() {
+        return ThreadUtil.isRunningOnPartitionThread();
+    }
+
+    /** Returns the byte order in which a client or a member serializes. The public API does not show a client's. */
+    public static ByteOrder byteOrderOf(HazelcastInstance hazelcast) {
+        return hazelcast instanceof SerializationServiceSupport support
+                ? ((InternalSerializationService) support.getSerializationService()).getByteOrder()
+                : ByteOrder.BIG_ENDIAN;
+    }
+
+    /** @param serializedKey the key as Hazelcast serializes it, without the header that holds its type */
+    public static int partitionOf(byte[] serializedKey, int partitionCount) {
+        return partitionOfHash(HashUtil.MurmurHash3_x86_32(serializedKey, 0, serializedKey.length), partitionCount);
+    }
+
+    public static int partitionOfHash(int hash, int partitionCount) {
+        return HashUtil.hashToIndex(hash, partitionCount);
+    }
+}

@@ -1,0 +1,90 @@
+package io.throughline.mapstore.hazelcast.correction;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.SerializationService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.query.QueryRunner;
+import com.hazelcast.query.Predicate;
+import com.hazelcast.query.impl.IndexProvider;
+import com.hazelcast.query.impl.IndexRegistry;
+import com.hazelcast.query.impl.predicates.IndexAwarePredicate;
+import com.hazelcast.query.impl.predicates.PagingPredicateImpl;
+import com.hazelcast.query.impl.predicates.QueryOptimizer;
+import com.hazelcast.query.impl.predicates.VisitablePredicate;
+import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import java.util.Arrays;
+
+/**
+ * Gives our maps {@link TolerantIndex}es, and has a query scan its map while one of them lacks an entry.
+ *
+ * <p>The optimizer makes this decision, because Hazelcast asks it once for each query. An index's marks of indexed partitions would not
+ * do: Hazelcast skips them for the inner parts of an {@code and} or an {@code or} ({@code SKIP_PARTITIONS_COUNT_CHECK}, 5.7.0).
+ *
+ * <p>Thread-safe.
+ */
+final class GridIndexes implements QueryOptimizer {
+
+    private final QueryOptimizer hazelcasts;
+    private final SerializationService serialization;
+
+    private GridIndexes(QueryOptimizer hazelcasts, SerializationService serialization) {
+        this.hazelcasts = hazelcasts;
+        this.serialization = serialization;
+    }
+
+    /**
+     * To be called before the first of the maps is used: a map keeps the index provider that it finds. On a member without a
+     * ThroughlineListener the first map has been created by then, and has Hazelcast's own indexes.
+     *
+     * @throws ReflectiveOperationException if this Hazelcast has other fields
+     */
+    static void putInto(MapServiceContext context, java.util.function.Predicate<String> maps)
+            throws ReflectiveOperationException {
+        // The optimizer comes first: without it, an index that leaves entries out would give wrong answers.
+        GridIndexes optimizer = new GridIndexes(
+                context.getQueryOptimizer(), context.getNodeEngine().getSerializationService());
+        Object runner = PrivateFields.get(context.getClass(), "mapQueryRunner", context);
+        PrivateFields.set(QueryRunner.class, "queryOptimizer", runner, optimizer);
+        PrivateFields.set(context.getClass(), "queryOptimizer", context, optimizer);
+
+        IndexProvider plain = (IndexProvider) PrivateFields.get(context.getClass(), "indexProvider", context);
+        IndexProvider provider =
+                (node, config, extractors, serialization, copying, stats, partitions, partition, map) -> maps.test(map)
+                        ? new TolerantIndex(node, config, serialization, extractors, copying, stats, partitions, map)
+                        : plain.createIndex(
+                                node, config, extractors, serialization, copying, stats, partitions, partition, map);
+        PrivateFields.set(context.getClass(), "indexProvider", context, provider);
+        TolerantFilters.putInto(context);
+    }
+
+    @Override
+    public <K, V> Predicate<K, V> optimize(Predicate<K, V> predicate, IndexRegistry indexes) {
+        boolean entriesLack = Arrays.stream(indexes.getIndexes())
+                .anyMatch(index -> index instanceof TolerantIndex tolerant && tolerant.lacksEntries());
+        return entriesLack ? scanning(predicate) : hazelcasts.optimize(predicate, indexes);
+    }
+
+    /**
+     * Returns a predicate that uses no index. It applies a new copy of the given one to each entry, because Hazelcast's predicates
+     * convert their argument for good to the type of the first value that they meet ({@code AbstractPredicate.convert}, 5.7.0): after
+     * one text, {@code zip = 10115} would match no number.
+     */
+    private <K, V> Predicate<K, V> scanning(Predicate<K, V> predicate) {
+        if (predicate instanceof PagingPredicateImpl<K, V> paging) {
+            // A scan finds the page only if the outermost predicate is of this class.
+            return new PagingPredicateImpl<>(
+                    paging.getAnchorList(),
+                    scanning(paging.getPredicate()),
+                    paging.getComparator(),
+                    paging.getPageSize(),
+                    paging.getPage(),
+                    paging.getIterationType(),
+                    paging.getUserCodeNamespace());
+        }
+        if (!(predicate instanceof IndexAwarePredicate || predicate instanceof VisitablePredicate)) {
+            return predicate;
+        }
+        Data serialized = serialization.toData(predicate);
+        return entry -> serialization.<Predicate<K, V>>toObject(serialized).apply(entry);
+    }
+}

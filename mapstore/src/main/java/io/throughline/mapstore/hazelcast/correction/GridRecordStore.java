@@ -1,0 +1,375 @@
+package io.throughline.mapstore.hazelcast.correction;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.logging.ILogger;
+import com.hazelcast.map.impl.MapContainer;
+import com.hazelcast.map.impl.MapEntries;
+import com.hazelcast.map.impl.MapKeyLoader;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.EvictOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.record.RecordFactory;
+import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import com.hazelcast.map.impl.recordstore.RecordStore;
+import com.hazelcast.map.impl.recordstore.Storage;
+import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
+import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
+import com.hazelcast.map.impl.recordstore.expiry.ExpirySystem;
+import com.hazelcast.spi.impl.operationservice.OperationService;
+import com.hazelcast.wan.impl.CallerProvenance;
+import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
+import io.throughline.mapstore.hazelcast.feature.RefreshAhead.Seen;
+import io.throughline.mapstore.hazelcast.feature.WholeMaps;
+import io.throughline.mapstore.hazelcast.feature.heap.CountedOperations;
+import io.throughline.mapstore.hazelcast.shared.Keeping;
+import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member holds of one map in one partition, as owner or as backup. Every way into memory and out of it leads through here,
+ * whoever has sent the operation: a client, another member, an older one, an entry processor.
+ *
+ * <p>Hazelcast's own (5.7.0) takes a time to live of 0 for one without end, so that what SQL changes is never seen; and a delete that
+ * has waited for its shard ends in a NullPointerException where the entry has expired meanwhile.
+ *
+ * <p>As thread-safe as Hazelcast's.
+ */
+@SuppressWarnings("rawtypes") // as Hazelcast's
+sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.Entries permits ExpiringRecordStore {
+
+    /** Hazelcast keeps whole seconds in an int, of which the largest stands for no end ({@code ExpirationTimeSetter}). */
+    private static final long NO_END = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE);
+
+    /** An entry that has less time left may expire between two looks at it. */
+    private static final long SURELY_THERE_MILLIS = 200;
+
+    private final @Nullable RefreshAhead refreshAhead;
+    private final WholeMaps wholeMaps;
+    private final AtomicInteger loading = new AtomicInteger();
+    private final TransactionLocks transactionLocks = new TransactionLocks(this);
+    private final OperationQueue queue =
+            new OperationQueue(CountedOperations.of(this), transactionLocks, this::forgetIfReplaced);
+    private Map<Data, Object> asIfInMemory = Map.of();
+
+    /**
+     * @param refreshAhead null where the map's entries are left to expire
+     * @param wholeMaps does what the member is asked for as the owner of the partition of the map's name
+     */
+    GridRecordStore(
+            MapContainer map,
+            int partition,
+            @Nullable MapKeyLoader keys,
+            ILogger logger,
+            @Nullable RefreshAhead refreshAhead,
+            WholeMaps wholeMaps) {
+        super(map, partition, keys, logger);
+        this.refreshAhead = refreshAhead;
+        this.wholeMaps = wholeMaps;
+    }
+
+    /** Returns the record store of an operation's current step. It is a new one after the map has been destroyed. */
+    static GridRecordStore of(State state) {
+        return (GridRecordStore) state.getRecordStore();
+    }
+
+    @Override
+    public Storage createStorage(RecordFactory records, InMemoryFormat format) {
+        return new GridStorage(format, getExpirySystem(), serializationService);
+    }
+
+    @Override
+    protected ExpirySystem createExpirySystem(MapContainer map) {
+        Keeping keeping = StoreArguments.keeping(map);
+        return keeping == null ? super.createExpirySystem(map) : new KeptExpiry(this, map, keeping);
+    }
+
+    @Override
+    public Set<MapOperation> getOffloadedOperations() {
+        return queue;
+    }
+
+    /**
+     * An operation that was queued when its map was destroyed ends in the map's new record store, but outside that store's queue
+     * ({@code StepSupplier.refreshState}). It may bring an old row there after that row's eviction.
+     */
+    private void forgetIfReplaced() {
+        if (getExpirySystem() instanceof KeptExpiry) {
+            RecordStore<?> current = mapServiceContext.getExistingRecordStore(partitionId, name);
+            if (current != null && current != this) {
+                var unused = LocalOperations.run(
+                        mapServiceContext.getNodeEngine(), new ForgetOperation(name, null), partitionId);
+            }
+        }
+    }
+
+    TransactionLocks transactionLocks() {
+        return transactionLocks;
+    }
+
+    boolean isInPartition(Data key) {
+        return mapServiceContext.getNodeEngine().getPartitionService().getPartitionId(key) == partitionId;
+    }
+
+    /** Runs a step that looks keys up in memory, and lets it find the given values for those that are not there. */
+    void runAsIfInMemory(Map<Data, Object> values, Runnable step) {
+        asIfInMemory = values;
+        try {
+            step.run();
+        } finally {
+            asIfInMemory = Map.of();
+        }
+    }
+
+    @Override
+    public @Nullable Record getRecord(Data key) {
+        Record record = super.getRecord(key);
+        Object value = record == null ? asIfInMemory.get(key) : null;
+        return value == null ? record : recordFactory.newRecord(key, value);
+    }
+
+    /**
+     * A read-only entry processor skips the queue if this is true. It must not pass a write of its key, nor find the entry expired a
+     * moment later, as it would then load on the partition thread.
+     */
+    @Override
+    public boolean existInMemory(Data key) {
+        return super.existInMemory(key)
+                && !isExpired(key, getNow() + SURELY_THERE_MILLIS, false)
+                && QueuedWrites.noneFor(this, key);
+    }
+
+    /** The first step of a getAll, which leaves the keys that it has to load in the set. */
+    @Override
+    public MapEntries getInMemoryEntries(Set<Data> keys, long now) {
+        MapEntries found = super.getInMemoryEntries(keys, now);
+        if (!keys.isEmpty() && !queue.isEmpty()) {
+            MapOperation getAll = queue.iterator().next();
+            keys.forEach(key -> InputCheck.checkKey(key, getAll));
+        }
+        return found;
+    }
+
+    /** A backup never loads: it would hold up its partition thread, and read a row that may be newer than the owner's change. */
+    @Override
+    public @Nullable Record loadRecordOrNull(Data key, boolean backup, Address caller, long now) {
+        return backup ? null : super.loadRecordOrNull(key, false, caller, now);
+    }
+
+    /**
+     * Only an owner of an earlier release has its backups run a processor ({@link Backups}). The result may differ from the owner's, so
+     * the backup drops the entry.
+     */
+    @Override
+    public @Nullable Record putBackupForEntryProcessor(
+            Data key,
+            Object value,
+            boolean changeExpiry,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            CallerProvenance provenance) {
+        removeByKey(key, true);
+        return null;
+    }
+
+    /** Only an owner of an earlier release sends this. The backup's value may be older than the owner's, so it drops the entry. */
+    @Override
+    public boolean setTtlBackup(Data key, long ttl) {
+        removeByKey(key, true);
+        return false;
+    }
+
+    /**
+     * A backup drops all entries without calling the store. Hazelcast's would keep the locked ones, but a key may have been locked after
+     * the owner chose it for deletion.
+     */
+    @Override
+    public int clear(boolean backup) {
+        if (!backup) {
+            return super.clear(false);
+        }
+        List<Data> keys = new ArrayList<>();
+        forEach((key, record) -> keys.add(key), true, true);
+        keys.forEach(key -> removeByKey(key, true));
+        return keys.size();
+    }
+
+    /** The last step of a clear. Hazelcast's would take the size of an entry that has expired meanwhile off the map's cost twice. */
+    @Override
+    public int removeBulk(List<Data> keys, List<Record> records, boolean backup) {
+        keys.forEach(key -> removeByKey(key, backup));
+        return keys.size();
+    }
+
+    /** Nothing. Hazelcast's has whoever uses the partition first wait until all keys are known. */
+    @Override
+    public void startLoading() {}
+
+    /** Nothing: an older member asks for it. */
+    @Override
+    public void maybeDoInitialLoad() {}
+
+    /** Nothing: there is no first load of which the end would have to be noted. */
+    @Override
+    public void updateLoadStatus(boolean lastBatch, Throwable exception) {}
+
+    /** {@code IMap.loadAll(boolean)} comes here, on the owner of the partition of the map's name. */
+    @Override
+    public void loadAll(boolean replaceExistingValues) {
+        wholeMaps.load(name, replaceExistingValues);
+    }
+
+    /** Asked by who waits for {@link #loadAll}. */
+    @Override
+    public boolean isKeyLoadFinished() {
+        return wholeMaps.isLoaded(name);
+    }
+
+    /** {@code IMap.loadAll(Set, boolean)} comes here, on the owner of the keys. */
+    @Override
+    public void loadAllFromStore(List<Data> keys, boolean replaceExistingValues) {
+        List<Data> absent = new ArrayList<>();
+        for (Data key : keys) {
+            boolean there = getRecordOrNull(key, false) != null;
+            if (there && replaceExistingValues && !isLocked(key)) {
+                forget(key);
+            }
+            if (!there || replaceExistingValues) {
+                absent.add(key);
+            }
+        }
+        loading.incrementAndGet();
+        new GivenKeys(operations(), name, partitionId, loading::decrementAndGet).load(absent);
+    }
+
+    /** On backups, too. */
+    private void forget(Data key) {
+        Future<?> unused = operations()
+                .invokeOnPartitionAsync(MapService.SERVICE_NAME, new EvictOperation(name, key, false), partitionId);
+    }
+
+    private OperationService operations() {
+        return mapServiceContext.getNodeEngine().getOperationService();
+    }
+
+    /** Asked by who waits for {@link #loadAllFromStore}. */
+    @Override
+    public boolean isLoaded() {
+        return loading.get() == 0;
+    }
+
+    /** Every read of what is in memory comes here. */
+    @Override
+    public void accessRecord(Data key, Record record, long now) {
+        super.accessRecord(key, record, now);
+        if (getExpirySystem() instanceof KeptExpiry kept) {
+            kept.used(key, now);
+        }
+        if (refreshAhead != null) {
+            refreshAhead.read(key, partitionId, record, getExpirySystem().getExpiryMetadata(key), now);
+        }
+    }
+
+    @Override
+    public boolean refresh(Data key, Seen seen, @Nullable Data row, long end) {
+        Record record = getRecordOrNull(key, false);
+        if (!seen.isStill(record) || isLocked(key)) {
+            return false;
+        }
+        if (row != null && valueComparator.isEqual(row, record.getValue(), serializationService)) {
+            getExpirySystem().add(key, seen.at(), seen.at());
+            rowEndsAt(key, end);
+            return false;
+        }
+        evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.TTL, false);
+        if (row != null) {
+            onLoadRecord(key, getOldValueWithTtlTupleOrNull(row, seen.at()), false, thisAddress, seen.at());
+            rowEndsAt(key, end);
+        }
+        return true;
+    }
+
+    /** Called with the end of a row that has just been read. Only the rows of an {@link ExpiringRecordStore} have one. */
+    void rowEndsAt(Data key, long end) {}
+
+    private static boolean isEndless(long ttl) {
+        return ttl == 0 || ttl >= NO_END;
+    }
+
+    /** {@code UNSET} has Hazelcast take the map's own. */
+    private static long orUnset(long time, long ttl) {
+        return isEndless(ttl) ? Record.UNSET : time;
+    }
+
+    @Override
+    public Record putMemory(
+            Record record,
+            Data key,
+            @Nullable Object oldValue,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            long now,
+            EntryEventType type,
+            boolean backup) {
+        return super.putMemory(
+                record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), now, type, backup);
+    }
+
+    @Override
+    public Object updateMemory(
+            Record record,
+            Data key,
+            @Nullable Object oldValue,
+            Object newValue,
+            boolean changeExpiry,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            long now,
+            boolean backup) {
+        return super.updateMemory(
+                record,
+                key,
+                oldValue,
+                newValue,
+                changeExpiry,
+                orUnset(ttl, ttl),
+                maxIdle,
+                orUnset(expiryTime, ttl),
+                now,
+                backup);
+    }
+
+    /** Of a partition that comes from another member, which may be an older one. */
+    @Override
+    public Record putOrUpdateReplicatedRecord(
+            Data key, Record replicated, ExpiryMetadata expiry, boolean indexesMustBePopulated, long now) {
+        Record record = super.putOrUpdateReplicatedRecord(key, replicated, expiry, indexesMustBePopulated, now);
+        if (isEndless(expiry.getTtl())) {
+            getExpirySystem().add(key, now, now);
+        }
+        return record;
+    }
+
+    /** What ends a delete, once the row is gone. */
+    @Override
+    public void removeByKey(Data key, boolean backup) {
+        if (getRecord(key) != null) {
+            super.removeByKey(key, backup);
+        }
+    }
+}

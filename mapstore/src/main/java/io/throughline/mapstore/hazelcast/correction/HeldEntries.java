@@ -1,0 +1,136 @@
+package io.throughline.mapstore.hazelcast.correction;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.recordstore.RecordStore;
+import com.hazelcast.map.impl.recordstore.Storage;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.Keeping;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What the change feed does to a member's memory. Keys and values are as a store has them. Thread-safe. */
+public final class HeldEntries {
+
+    private final NodeEngineImpl engine;
+
+    public HeldEntries(MemberInternals member) {
+        this.engine = member.engine();
+    }
+
+    private MapServiceContext maps() {
+        return engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
+    }
+
+    public int partitionCount() {
+        return engine.getPartitionService().getPartitionCount();
+    }
+
+    public int partitionOf(Object key) {
+        return engine.getPartitionService().getPartitionId(data(key));
+    }
+
+    /** Returns the names of the maps that have been used in a partition. Every other map has no entry and no load there. */
+    public List<String> mapsIn(int partition) {
+        return List.copyOf(maps().getPartitionContainer(partition).getMaps().keySet());
+    }
+
+    /**
+     * Starts a {@link ForgetOperation}.
+     *
+     * @param keys null for all entries
+     */
+    public CompletableFuture<?> forget(String map, int partition, @Nullable List<Object> keys) {
+        return LocalOperations.run(
+                engine,
+                new ForgetOperation(
+                        map, keys == null ? null : keys.stream().map(this::data).toList()),
+                partition);
+    }
+
+    /** As {@link Keeping.Entry#storeBegins}. */
+    public void storeBegins(String map, int partition, Object key) {
+        RecordStore<?> store = maps().getExistingRecordStore(partition, map);
+        if (store != null && store.getExpirySystem().getExpiryMetadata(data(key)) instanceof Keeping.Entry entry) {
+            entry.storeBegins();
+        }
+    }
+
+    /** Picks an entry at random. It returns null if the map has none in the partition, and fails if the last one has just gone. */
+    public @Nullable CompletableFuture<Sample> sample(String map, int partition) {
+        RecordStore<?> store = maps().getExistingRecordStore(partition, map);
+        // Hazelcast lets interceptors change what getAll loads, so such an entry may rightly differ from its row.
+        if (store == null
+                || store.size() == 0
+                || !store.getMapContainer()
+                        .getInterceptorRegistry()
+                        .getInterceptors()
+                        .isEmpty()) {
+            return null;
+        }
+        return onPartition(partition, () -> {
+            Storage<?, ?> storage = store.getStorage();
+            var entries = storage.mutationTolerantIterator();
+            for (int skipped = ThreadLocalRandom.current().nextInt(store.size()); skipped > 0; skipped--) {
+                entries.next();
+            }
+            return new Sample(store, entries.next().getKey());
+        });
+    }
+
+    /** One entry as it was when it was picked. */
+    public final class Sample {
+
+        private final RecordStore<?> store;
+        private final Data key;
+        private final Record<?> record;
+        private final int version;
+        private final Object value;
+
+        private Sample(RecordStore<?> store, Data key) {
+            this.store = store;
+            this.key = key;
+            this.record = store.getRecord(key);
+            this.version = record.getVersion();
+            this.value = record.getValue();
+        }
+
+        public Object key() {
+            return StoreArguments.of(store.getMapContainer()).key(key);
+        }
+
+        public boolean has(@Nullable Object row) {
+            return row != null && data(row).equals(engine.toData(value));
+        }
+
+        /** Tells whether memory still has this very entry, and this member has not begun to write its row. */
+        public CompletableFuture<Boolean> isUnchanged() {
+            return onPartition(
+                    store.getPartitionId(),
+                    () -> store.getRecord(key) == record
+                            && record.getVersion() == version
+                            && QueuedWrites.noneFor(store, key)
+                            && store.getExpirySystem().getExpiryMetadata(key) instanceof Keeping.Entry entry
+                            && !entry.isBeingStored());
+        }
+    }
+
+    private <T> CompletableFuture<T> onPartition(int partition, Supplier<T> work) {
+        return CompletableFuture.supplyAsync(
+                work, task -> engine.getOperationService().execute(new PartitionTask(partition, task)));
+    }
+
+    private Data data(Object object) {
+        return engine.toData(Serialization.forHazelcast(object));
+    }
+}

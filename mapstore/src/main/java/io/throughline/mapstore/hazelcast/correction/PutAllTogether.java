@@ -1,0 +1,80 @@
+package io.throughline.mapstore.hazelcast.correction;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapContainer;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
+import com.hazelcast.map.impl.operation.steps.PutAllOpSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the steps of a putAll that call the map store, so that the store gets all entries of a partition in one call.
+ *
+ * <p>Hazelcast 5.7.0 stores the entries one at a time. If one fails, the earlier ones are in their rows, while memory keeps their old
+ * values. A store that sees the whole call can evict those. It can also let the entries share commits.
+ */
+public enum PutAllTogether implements IMapOpStep {
+    /** Of old values, where somebody listens for them. */
+    LOAD_ALL {
+        @Override
+        public boolean isLoadStep() {
+            return true;
+        }
+
+        @Override
+        public void runStep(State state) {
+            PutAllOpSteps.LOAD_ALL.runStep(state);
+        }
+
+        @Override
+        public Step<?> nextStep(State state) {
+            return STORE_ALL;
+        }
+    },
+
+    STORE_ALL {
+        @Override
+        public boolean isStoreStep() {
+            return true;
+        }
+
+        @Override
+        public void runStep(State state) {
+            state.setResult(store(state));
+        }
+
+        @Override
+        public Step<?> nextStep(State state) {
+            return PutAllOpSteps.STORE_ALL.nextStep(state);
+        }
+    };
+
+    public static final Map<Step<?>, PutAllTogether> IN_PLACE_OF =
+            Map.of(PutAllOpSteps.LOAD_ALL, LOAD_ALL, PutAllOpSteps.STORE_ALL, STORE_ALL);
+
+    /** What goes to memory: of an attempt, the plain value that came out of its envelope. */
+    private static Map<Data, Object> store(State state) {
+        MapContainer map = state.getRecordStore().getMapContainer();
+        StoreArguments arguments = StoreArguments.of(map);
+        @SuppressWarnings("unchecked")
+        Map<Data, Object> entries = (Map<Data, Object>) state.getResult();
+        Map<Data, Object> kept = new HashMap<>();
+        Map<Object, @Nullable Object> stored = new LinkedHashMap<>();
+        entries.forEach((key, value) -> {
+            Object object = arguments.value(value);
+            kept.put(key, Serialization.forHazelcast(object));
+            stored.put(arguments.key(key), object);
+        });
+        Map<Object, Object> rows = arguments.store().storeAllAndKeep(stored);
+        if (!rows.isEmpty()) {
+            kept.replaceAll((key, value) -> rows.get(arguments.key(key)));
+        }
+        return kept;
+    }
+}

@@ -1,0 +1,73 @@
+package io.throughline.mapstore.hazelcast.correction;
+
+import com.hazelcast.internal.services.TransactionalService;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.tx.TransactionalMapProxy;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.transaction.TransactionalObject;
+import com.hazelcast.transaction.impl.Transaction;
+import io.throughline.mapstore.hazelcast.feature.stored.TransactionQueries;
+import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * A map as a transaction sees it. Of what the transaction itself has written, Hazelcast's own (5.7.0) compares the wrong value in {@code
+ * replace(key, old, new)}: it brings back a key that was removed, and forgets the new value, on which the next call then decides.
+ */
+public final class TransactionMap extends TransactionalMapProxy {
+
+    private TransactionMap(String map, MapService service, NodeEngineImpl engine, Transaction transaction) {
+        super(map, service, engine, transaction);
+    }
+
+    private static TransactionMap create(
+            String name, MapService service, NodeEngineImpl engine, Transaction transaction) {
+        TransactionMap map = new TransactionMap(name, service, engine, transaction);
+        TransactionQueries.putInto(map, engine, service.getMapServiceContext());
+        return map;
+    }
+
+    /**
+     * To be called before the first transaction.
+     *
+     * @throws ReflectiveOperationException if this Hazelcast has other fields
+     */
+    public static void putInto(NodeEngineImpl engine, Predicate<String> maps) throws ReflectiveOperationException {
+        MapService service = engine.getService(MapService.SERVICE_NAME);
+        String field = "transactionalService";
+        TransactionalService hazelcasts = (TransactionalService) PrivateFields.get(MapService.class, field, service);
+        PrivateFields.set(MapService.class, field, service, new TransactionalService() {
+            @Override
+            @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
+            public <T extends TransactionalObject> T createTransactionalObject(String map, Transaction transaction) {
+                return maps.test(map)
+                        ? (T) create(map, service, engine, transaction)
+                        : hazelcasts.createTransactionalObject(map, transaction);
+            }
+
+            @Override
+            public void rollbackTransaction(UUID transaction) {
+                hazelcasts.rollbackTransaction(transaction);
+            }
+        });
+    }
+
+    @Override
+    public boolean replace(Object key, Object expected, Object update) {
+        Objects.requireNonNull(expected, "oldValue can't be null");
+        Objects.requireNonNull(update, "newValue can't be null");
+        boolean same = mapServiceContext.toData(expected).equals(mapServiceContext.toData(getForUpdate(key)));
+        if (same) {
+            put(key, update);
+        }
+        return same;
+    }
+
+    /** Hazelcast's own size asks the partitions. The keys come from a query, and take the transaction's writes into account. */
+    @Override
+    public int size() {
+        return TransactionQueries.areForMemory(getNodeEngine(), name) ? super.size() : keySet().size();
+    }
+}

@@ -1,0 +1,19 @@
+package io.throughline.mapstore.hazelcast.feature.stored;
+
+import com.hazelcast.map.impl.query.Query;
+import com.hazelcast.map.impl.query.QueryEngine;
+import com.hazelcast.map.impl.query.Result;
+import com.hazelcast.map.impl.query.Target;
+
+/** The query engine of a member's own maps and of transactions. A query for the local entries always means memory. */
+record StoredQueryEngine(StoredCalls calls, QueryEngine hazelcasts) implements QueryEngine {
+
+    @Override
+    @SuppressWarnings({"rawtypes", "unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
+    public <T extends Result> T execute(Query query, Target target) {
+        if (target.mode() == Target.TargetMode.LOCAL_NODE || calls.isForMemory(query.getMapName())) {
+            return hazelcasts.execute(query, target);
+        }
+        return (T) calls.call(query.getMapName(), rows -> calls.queries(rows).run(query, target.partitions()));
+    }
+}

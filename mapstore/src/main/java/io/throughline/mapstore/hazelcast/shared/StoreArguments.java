@@ -1,0 +1,93 @@
+package io.throughline.mapstore.hazelcast.shared;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapContainer;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.MapStoreWrapper;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts Hazelcast's keys and values into what a map's store takes: objects for most formats, and {@link Serialized} for {@code any}.
+ * {@link Serialization#forHazelcast} converts in the other direction.
+ */
+public record StoreArguments(MapServiceContext service, Source store) {
+
+    /** A map store that may take serialized keys or values. */
+    public interface Source {
+
+        boolean takesSerializedKeys();
+
+        boolean takesSerializedValues();
+
+        /** Tells whether the store takes a {@link TimedWrite}, and may return an {@link EndingValue}. */
+        boolean rowsExpire();
+
+        /** Tells whether the rows are in a user's table, where a row may differ from the value that was put. */
+        boolean readsBack();
+
+        /** Tells whether the values are Compact records of such rows. */
+        boolean takesRecords();
+
+        /** Returns null unless the map has {@code keep-for}. */
+        @Nullable
+        Keeping keeping();
+
+        /** Stores a value, and returns what memory has to hold for it. */
+        Object storeAndKeep(Object key, Object value);
+
+        /**
+         * Stores values, and removes the keys that have null.
+         *
+         * @return the rows that were {@linkplain #readsBack read back}, by their keys
+         */
+        Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries);
+
+        /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */
+        Serialized open(Serialized value);
+    }
+
+    /** @param map one of the grid's maps */
+    public static StoreArguments of(MapContainer map) {
+        return new StoreArguments(map.getMapServiceContext(), (Source)
+                map.getMapStoreContext().getMapStoreWrapper().getImpl());
+    }
+
+    /** Tells whether the map has a store of ours that takes serialized keys or values, or that reads its rows back. */
+    public static boolean needConversion(MapContainer map) {
+        MapStoreWrapper wrapper = map.getMapStoreContext().getMapStoreWrapper();
+        return wrapper != null
+                && wrapper.getImpl() instanceof Source store
+                && (store.takesSerializedKeys() || store.takesSerializedValues() || store.readsBack());
+    }
+
+    /** Tells whether the map has a store of ours with {@code entry-ttl: row}. */
+    public static boolean rowsExpire(MapContainer map) {
+        MapStoreWrapper wrapper = map.getMapStoreContext().getMapStoreWrapper();
+        return wrapper != null && wrapper.getImpl() instanceof Source store && store.rowsExpire();
+    }
+
+    /** Returns null unless the map has a store of ours with {@code keep-for}. */
+    public static @Nullable Keeping keeping(MapContainer map) {
+        MapStoreWrapper wrapper = map.getMapStoreContext().getMapStoreWrapper();
+        return wrapper != null && wrapper.getImpl() instanceof Source store ? store.keeping() : null;
+    }
+
+    public Object key(Data key) {
+        return store.takesSerializedKeys() ? Serialization.fromHazelcast(key) : service.toObject(key);
+    }
+
+    /** @param value serialized already, or an object from an entry processor or an interceptor */
+    public Object value(Object value) {
+        if (store.takesSerializedValues()) {
+            return store.open(Serialization.fromHazelcast(service.toData(value)));
+        }
+        Data data = store.takesRecords() ? service.toData(value) : null;
+        return data != null && data.isCompact()
+                ? Serialization.asRecord(service.getNodeEngine().getSerializationService(), data)
+                : service.toObject(value);
+    }
+}

@@ -1,0 +1,108 @@
+package io.throughline.mapstore.schema;
+
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.table.ChangeNotes;
+import io.throughline.mapstore.table.SqlTerms;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and removes the change feed of one shard. Its scripts leave no trace in Flyway's history, so a map can be switched either way. */
+final class FeedTriggers {
+
+    private static final String BODY_QUOTE = "$throughline$";
+
+    private static final String MISSING_GRANTS = """
+            SELECT format('GRANT USAGE ON SCHEMA %s TO %I', relnamespace::regnamespace, current_user)
+            FROM pg_class WHERE oid = ?::oid AND NOT has_schema_privilege(relnamespace, 'USAGE')
+            UNION ALL SELECT format('GRANT TRIGGER ON %s TO %I', relation, current_user)
+            FROM (SELECT ?::oid::regclass UNION SELECT relid FROM pg_partition_tree(?::oid)) AS part (relation)
+            WHERE NOT has_table_privilege(relation, 'TRIGGER')""";
+
+    private final GridConfig config;
+    private final String shard;
+    private final @Nullable Consumer<String> dryRun;
+
+    /** @param dryRun takes the SQL instead of the shard, if it is given */
+    FeedTriggers(GridConfig config, String shard, @Nullable Consumer<String> dryRun) {
+        this.config = config;
+        this.shard = shard;
+        this.dryRun = dryRun;
+    }
+
+    /** Returns why some maps could not get their triggers. */
+    List<String> create(Connection owner) throws SQLException {
+        List<GridMapConfig> watched = config.tables().stream()
+                .filter(map -> map.isWatched() && map.isOn(shard))
+                .toList();
+        if (watched.isEmpty()) {
+            return List.of();
+        }
+        String role = TableShape.quoted(config.database().credentials().user());
+        run(owner, SchemaHistory.script("feed/changes.sql", Map.of("member_role", role)));
+        UserTables.Found found = UserTables.on(owner, config, UserTables.of(shard, watched));
+        if (!found.faults().isEmpty()) {
+            return found.faults();
+        }
+        List<String> reasons = new ArrayList<>();
+        for (GridMapConfig declared : watched) {
+            GridMapConfig map = found.maps().getOrDefault(declared.name(), declared);
+            List<String> obstacles = obstacles(owner, map);
+            if (obstacles.isEmpty() || dryRun != null) {
+                run(owner, triggersOf(map));
+            }
+            obstacles.forEach(obstacle -> reasons.add(map.setting() + ": " + obstacle));
+        }
+        return reasons;
+    }
+
+    private static List<String> obstacles(Connection owner, GridMapConfig map) throws SQLException {
+        if (!map.hasUserTable()) {
+            return List.of();
+        }
+        if ((map.table() + ChangeNotes.keyColumn(map)).contains(BODY_QUOTE)) {
+            return List.of("outside-writes: seen-at-once does not support a name that contains " + BODY_QUOTE);
+        }
+        String oid = Long.toString(
+                UserTableCatalog.read(owner, TableName.parse(map.table()).orElseThrow())
+                        .orElseThrow()
+                        .relation()
+                        .oid());
+        List<String> grants = Queries.column(owner, MISSING_GRANTS, oid, oid, oid);
+        return grants.isEmpty()
+                ? List.of()
+                : List.of("outside-writes: seen-at-once needs triggers on your table. Run as its owner: "
+                        + String.join("; ", grants) + ";");
+    }
+
+    private static String triggersOf(GridMapConfig map) {
+        return SchemaHistory.script(
+                "feed/triggers.sql",
+                Map.of(
+                        "function", ChangeNotes.function(map),
+                        "table", SqlTerms.literal(map.table()),
+                        "key", ChangeNotes.keyColumn(map),
+                        "maps", map.sharesTable() ? "array_agg(row.map)" : "NULL",
+                        "retention", Long.toString(ChangeNotes.RETENTION.toSeconds()),
+                        "lock", ChangeNotes.LOCK,
+                        "most_keys", Integer.toString(ChangeNotes.MOST_KEYS)));
+    }
+
+    void remove(Connection owner) throws SQLException {
+        run(owner, SchemaHistory.script("feed/remove.sql", Map.of()));
+    }
+
+    private void run(Connection owner, String sql) throws SQLException {
+        if (dryRun == null) {
+            Queries.execute(owner, sql);
+        } else {
+            dryRun.accept(sql);
+        }
+    }
+}

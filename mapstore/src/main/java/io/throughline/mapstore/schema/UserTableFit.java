@@ -1,0 +1,166 @@
+package io.throughline.mapstore.schema;
+
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.Kind;
+import io.throughline.mapstore.config.UserTableConfig;
+import io.throughline.mapstore.config.UserTableConfig.ColumnRule;
+import io.throughline.mapstore.schema.UserTableCatalog.Attribute;
+import io.throughline.mapstore.schema.UserTableCatalog.Relation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides whether a map can be on a table, and what its values then look like. It does no input or output. For one use. */
+final class UserTableFit {
+
+    private final GridMapConfig map;
+    private final UserTableConfig settings;
+    private final Relation relation;
+    private final List<Attribute> attributes;
+    private final List<String> faults = new ArrayList<>();
+
+    UserTableFit(GridMapConfig map, UserTableCatalog catalog) {
+        this.map = map;
+        this.settings = Objects.requireNonNull(map.userTable());
+        this.relation = catalog.relation();
+        this.attributes = catalog.attributes();
+    }
+
+    /** Returns nothing if there are {@link #faults}. */
+    Optional<TableShape> shape() {
+        checkRelation();
+        settings.columns().keySet().stream().sorted().forEach(this::attribute);
+        Optional<Attribute> key = key();
+        key.ifPresent(this::checkKey);
+        List<Column> columns = attributes.stream()
+                .filter(attribute -> !settings.ruleOf(attribute.name()).omit())
+                .map(attribute -> column(attribute, key.equals(Optional.of(attribute))))
+                .toList();
+        Set<String> fields = new HashSet<>();
+        columns.stream()
+                .filter(column -> !fields.add(column.field()))
+                .forEach(column -> faults.add(
+                        "would give two columns the field '" + column.field() + "'. Rename one of them under columns"));
+        return key.filter(found -> faults.isEmpty())
+                .map(found -> new TableShape(
+                        relation.name(),
+                        relation.isView(),
+                        column(found, true),
+                        found.length(),
+                        found.fromSequence(),
+                        columns));
+    }
+
+    /** Returns sentences whose subject is the table, each with the way out. */
+    List<String> faults() {
+        return faults;
+    }
+
+    /** Returns the columns whose defaults, such as {@code now()}, may depend on the session's time zone. */
+    List<String> localTimes() {
+        return attributes.stream()
+                .filter(attribute -> attribute.hasDefault()
+                        && !settings.readOnly()
+                        && Set.of(Kind.DATE, Kind.TIME, Kind.TIMESTAMP).contains(attribute.kind()))
+                .map(Attribute::name)
+                .toList();
+    }
+
+    private void checkRelation() {
+        boolean written = !settings.readOnly() && !relation.isView();
+        refuseIf(
+                relation.kind().equals("f"),
+                "is a foreign table, whose commits this shard does not make durable. Use a view of it, which is only read");
+        refuseIf(
+                relation.rowSecurity(),
+                "has row-level security, but all clients share one role and one cache. Use a table without it");
+        refuseIf(
+                relation.inherited(),
+                "has child tables by inheritance, in which a key can occur again. Name one of the children");
+        refuseIf(
+                written && relation.rules(),
+                "has rules, with which PostgreSQL refuses MERGE. Replace them with triggers, or set read-only: true");
+        refuseIf(
+                written && relation.unlogged(),
+                "is unlogged, so a crash would empty it. Run ALTER TABLE " + relation.name() + " SET LOGGED");
+        refuseIf(
+                relation.isView() && map.readFrom() != ReadFrom.PRIMARY,
+                "is a view, of which a standby cannot tell how fresh its rows are. Set read-from: primary");
+        refuseIf(
+                relation.isView() && map.initialLoad() != InitialLoad.NONE,
+                "is a view, which cannot be loaded whole. Remove initial-load");
+        refuseIf(
+                relation.isView() && map.isWatched(),
+                "is a view, whose changes no trigger can note. Remove outside-writes");
+    }
+
+    private void refuseIf(boolean condition, String fault) {
+        if (condition) {
+            faults.add(fault);
+        }
+    }
+
+    private Optional<Attribute> attribute(String name) {
+        Optional<Attribute> found = attributes.stream()
+                .filter(attribute -> attribute.name().equals(name))
+                .findFirst();
+        refuseIf(
+                found.isEmpty(),
+                "has no column '" + name + "'. Its columns are " + names(attributes) + ", and capitals count");
+        return found;
+    }
+
+    private static String names(List<Attribute> attributes) {
+        return attributes.stream().map(Attribute::name).collect(Collectors.joining(", "));
+    }
+
+    private Optional<Attribute> key() {
+        if (settings.keyColumn() != null) {
+            return attribute(settings.keyColumn());
+        }
+        List<Attribute> primary = attributes.stream().filter(Attribute::primary).toList();
+        refuseIf(primary.isEmpty(), "has no primary key. Name a unique column with key-column");
+        refuseIf(
+                primary.size() > 1,
+                "has a primary key of several columns (" + names(primary)
+                        + "), which is not supported. Name one unique column with key-column");
+        return primary.size() == 1 ? Optional.of(primary.get(0)) : Optional.empty();
+    }
+
+    private void checkKey(Attribute key) {
+        String column = "has the key column '" + key.name() + "'";
+        refuseIf(
+                key.array() || key.kind().keyFormat().isEmpty(),
+                column + " of type " + key.declared()
+                        + ". A key must be smallint, integer, bigint, uuid, text or varchar. With a type such as citext, char(n) or numeric,"
+                        + " two keys of the map could be one row. Name another column with key-column");
+        refuseIf(
+                !key.deterministic(),
+                column + " with a nondeterministic collation, so two keys of the map could be one row."
+                        + " Name another column with key-column");
+        refuseIf(
+                !key.unique() && !relation.isView(),
+                column + " without a unique index on it alone that is neither partial nor deferrable."
+                        + " Run CREATE UNIQUE INDEX ON " + relation.name() + " (" + TableShape.quoted(key.name())
+                        + "), or name another column with key-column");
+    }
+
+    private Column column(Attribute attribute, boolean isKey) {
+        ColumnRule rule = settings.ruleOf(attribute.name());
+        return new Column(
+                attribute.name(),
+                rule.field(),
+                attribute.kind(),
+                attribute.array(),
+                attribute.notNull(),
+                !isKey && !attribute.computed() && !rule.readOnly());
+    }
+}

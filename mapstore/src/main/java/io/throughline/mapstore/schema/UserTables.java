@@ -1,0 +1,178 @@
+package io.throughline.mapstore.schema;
+
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.UserTableConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks the users' own tables up on their shards. It changes nothing. */
+public final class UserTables {
+
+    /**
+     * What one shard has.
+     *
+     * @param maps those whose tables fit, completed with their shapes
+     * @param faults why the others do not, each with the way out
+     * @param grants the statements that give the members' role the rights that it lacks, by the maps' names
+     */
+    record Found(Map<String, GridMapConfig> maps, List<String> faults, Map<String, List<String>> grants) {
+
+        /** Returns everything that keeps a member from starting. */
+        List<String> refusals(GridConfig config) {
+            List<String> refusals = new ArrayList<>(faults);
+            grants.forEach((map, statements) -> refusals.add(
+                    "maps." + map + ": role " + config.database().credentials().user()
+                            + " lacks rights. Run as the table's owner: " + String.join("; ", statements)
+                            + "; A map with read-only: true needs only SELECT"));
+            return refusals;
+        }
+    }
+
+    private static final Logger log = LoggerFactory.getLogger(UserTables.class);
+
+    private UserTables() {}
+
+    /**
+     * Returns the configuration with the shape of every user's table. It waits up to {@code connections.start-timeout} for their shards.
+     *
+     * @throws io.throughline.mapstore.StartRefusedException if a shard does not answer, or a table does not fit
+     */
+    public static GridConfig lookUp(GridConfig config) {
+        Map<String, GridMapConfig> found =
+                lookUp(config, config.maps(), config.connections().startTimeout());
+        return config.withMaps(config.maps().stream()
+                .map(map -> found.getOrDefault(map.name(), map))
+                .toList());
+    }
+
+    /** As {@link #lookUp(GridConfig)}, for one map. A map on a table of ours is returned as it is. */
+    public static GridMapConfig lookUp(GridConfig config, GridMapConfig map, Duration patience) {
+        return lookUp(config, List.of(map), patience).getOrDefault(map.name(), map);
+    }
+
+    private static Map<String, GridMapConfig> lookUp(GridConfig config, List<GridMapConfig> maps, Duration patience) {
+        List<ShardConfig> shards = config.shards().stream()
+                .filter(shard -> !of(shard.name(), maps).isEmpty())
+                .toList();
+        Map<String, GridMapConfig> all = new HashMap<>();
+        Refusals refusals = new Refusals();
+        try (ShardSessions sessions = SchemaCheck.connector(config, patience).open(shards)) {
+            for (ShardConfig shard : shards) {
+                Found found = sessions.on(
+                        shard.name(),
+                        "looking at your tables",
+                        connection -> on(connection, config, of(shard.name(), maps)));
+                found.refusals(config).forEach(reason -> refusals.add(shard.name() + ": " + reason));
+                all.putAll(found.maps());
+            }
+        }
+        refusals.throwIfAny();
+        return all;
+    }
+
+    /** Returns those of the maps that are on a user's table of this shard. */
+    static List<GridMapConfig> of(String shard, List<GridMapConfig> maps) {
+        return maps.stream()
+                .filter(map -> map.hasUserTable() && map.isOn(shard))
+                .toList();
+    }
+
+    static Found on(Connection connection, GridConfig config, List<GridMapConfig> maps) throws SQLException {
+        Found found = new Found(new HashMap<>(), new ArrayList<>(), new LinkedHashMap<>());
+        Map<String, GridMapConfig> mapByOid = new HashMap<>();
+        Map<String, String> mapByTable = new HashMap<>();
+        for (GridMapConfig map : maps) {
+            Consumer<String> fault = reason -> found.faults().add(map.setting() + ": " + reason);
+            UserTableConfig settings = Objects.requireNonNull(map.userTable());
+            UserTableCatalog catalog =
+                    find(connection, config, settings.table(), fault).orElse(null);
+            if (catalog == null) {
+                continue;
+            }
+            String table = catalog.relation().name();
+            String other = mapByTable.putIfAbsent(table, map.name());
+            if (other != null) {
+                fault.accept(table + " is the table of maps." + other
+                        + " too, and neither map would see the other's puts. Remove one of them");
+            }
+            mapByOid.put(Long.toString(catalog.relation().oid()), map);
+            UserTableFit fit = new UserTableFit(map, catalog);
+            fit.shape().ifPresent(shape -> found.maps().put(map.name(), map.with(shape)));
+            if (!fit.localTimes().isEmpty()) {
+                log.warn(
+                        "{}: puts compute the defaults of {} in the time zone UTC. If your other programs use another zone, name it in those"
+                                + " defaults, as in now() AT TIME ZONE 'Europe/Berlin'",
+                        table,
+                        fit.localTimes());
+            }
+            fit.faults().forEach(reason -> fault.accept(table + " " + reason));
+            List<String> grants = catalog.missingGrants(
+                    connection, config.database().credentials().user(), settings.readOnly());
+            if (!grants.isEmpty()) {
+                found.grants().put(map.name(), grants);
+            }
+        }
+        found.faults().addAll(watchedWithinEachOther(connection, mapByOid));
+        return found;
+    }
+
+    /** No trigger notes a member's put, so a map on a table would not see one that went through the map on its partition. */
+    private static List<String> watchedWithinEachOther(Connection connection, Map<String, GridMapConfig> mapByOid)
+            throws SQLException {
+        List<String> faults = new ArrayList<>();
+        if (mapByOid.values().stream().noneMatch(GridMapConfig::isWatched)) {
+            return faults;
+        }
+        for (Map.Entry<String, GridMapConfig> part : mapByOid.entrySet()) {
+            for (String ancestor : Queries.column(
+                    connection, "SELECT relid::oid FROM pg_partition_ancestors(?::oid)", part.getKey())) {
+                GridMapConfig whole = ancestor.equals(part.getKey()) ? null : mapByOid.get(ancestor);
+                if (whole != null && (whole.isWatched() || part.getValue().isWatched())) {
+                    faults.add(
+                            part.getValue().setting() + ": its table is a partition of the table of " + whole.setting()
+                                    + ", and neither map would see the other's puts at once. Remove one of them");
+                }
+            }
+        }
+        return faults;
+    }
+
+    private static Optional<UserTableCatalog> find(
+            Connection connection, GridConfig config, String written, Consumer<String> fault) throws SQLException {
+        TableName name = TableName.parse(written).orElse(null);
+        if (name == null) {
+            fault.accept(written
+                    + " is no table's name. Write it as in SQL, such as public.customers or \"Sales\".\"Open orders\"");
+            return Optional.empty();
+        }
+        Optional<UserTableCatalog> catalog = UserTableCatalog.read(connection, name);
+        if (catalog.isEmpty()) {
+            List<String> similar = UserTableCatalog.similarTo(connection, name);
+            fault.accept("the database " + config.database().name() + " has no table " + written + ". "
+                    + (similar.isEmpty()
+                            ? "Correct the name, or create the table"
+                            : "Did you mean " + String.join(" or ", similar) + "?"));
+        } else if (isOurs(catalog.get().relation().schema(), config)) {
+            fault.accept(written + " is in a schema of Throughline's own. Name a table of yours");
+            return Optional.empty();
+        }
+        return catalog;
+    }
+
+    private static boolean isOurs(String schema, GridConfig config) {
+        return config.tables().stream().anyMatch(map -> map.schema().equals(schema));
+    }
+}

@@ -1,0 +1,89 @@
+package io.throughline.mapstore.shard;
+
+import static java.util.stream.Collectors.joining;
+
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.ShardConfig;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Turns the failures of all hosts of a shard into the one exception that the caller sees. */
+final class NoPrimary {
+
+    private static final String UNABLE_TO_CONNECT = "08001";
+
+    /** The server is starting, recovering or shutting down. */
+    private static final String CANNOT_CONNECT_NOW = "57P03";
+
+    /** No entry in pg_hba.conf, and too many connections. Passwords and databases are the same on all hosts of a shard. */
+    private static final Set<String> OF_ONE_SERVER = Set.of("28000", "53300");
+
+    private NoPrimary() {}
+
+    /** The failure of a host that lets the role in and is not the primary. */
+    static SQLException otherRole(String what) {
+        return new SQLException(what, UNABLE_TO_CONNECT);
+    }
+
+    /**
+     * A server that refuses the login may well be the primary, so its refusal says more than "no primary" does. But a refusal that
+     * depends on one server's settings is not the shard's answer while another host is down, because that host may be the primary.
+     */
+    static SQLException of(ShardConfig shard, Map<HostAndPort, SQLException> failures) {
+        boolean anyDown = failures.values().stream().anyMatch(NoPrimary::isDown);
+        for (HostAndPort host : shard.hosts()) {
+            SQLException failure = Objects.requireNonNull(failures.get(host));
+            if (isUnreachable(failure)) {
+                continue;
+            }
+            if (!OF_ONE_SERVER.contains(String.valueOf(failure.getSQLState())) || failures.size() == 1) {
+                return failure;
+            }
+            if (!anyDown) {
+                return new SQLException(host + " answers: " + failure.getMessage(), failure.getSQLState());
+            }
+        }
+        return summary(shard, failures);
+    }
+
+    private static boolean isDown(SQLException failure) {
+        return isUnreachable(failure) && !isOtherRole(failure);
+    }
+
+    private static boolean isOtherRole(SQLException failure) {
+        return UNABLE_TO_CONNECT.equals(failure.getSQLState()) && failure.getCause() == null;
+    }
+
+    /** Whether the failure is of the kind that a failover ends: no server, a server that is starting, or a standby. */
+    static boolean isUnreachable(SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
+        return state.startsWith("08") || state.equals(CANNOT_CONNECT_NOW);
+    }
+
+    private static SQLException summary(ShardConfig shard, Map<HostAndPort, SQLException> failures) {
+        String answers = shard.hosts().stream()
+                .map(host -> host + " " + answer(Objects.requireNonNull(failures.get(host))))
+                .collect(joining("; "));
+        SQLException summary = new SQLException(shard.name() + " has no primary: " + answers, UNABLE_TO_CONNECT);
+        failures.values().forEach(summary::addSuppressed);
+        return summary;
+    }
+
+    private static String answer(SQLException failure) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof SocketTimeoutException) {
+            return "does not answer";
+        }
+        if (cause instanceof UnknownHostException) {
+            return "is an unknown host";
+        }
+        if (!UNABLE_TO_CONNECT.equals(failure.getSQLState())) {
+            return "answers: " + failure.getMessage();
+        }
+        return cause == null ? String.valueOf(failure.getMessage()) : "can't be reached: " + cause.getMessage();
+    }
+}

@@ -1,0 +1,43 @@
+package io.throughline.mapstore.shard;
+
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.ShardConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+/**
+ * Opens connections to whichever host of a shard is its primary, and remembers that host for the next time. Thread-safe.
+ *
+ * <p>pgjdbc accepts a list of hosts, but it must not be given one. It tries them in turn under a single {@code connectTimeout}
+ * ({@code ConnectionFactoryImpl.remainingConnectTimeout}), so after one silent host each of the others gets one millisecond. That is
+ * enough on loopback and too little on a real network.
+ */
+public final class ShardPrimary implements ConnectionSource {
+
+    private final ShardConfig shard;
+    private final Function<HostAndPort, DataSource> sources;
+    private final NewestPrimary newest;
+
+    /** @param sources opens connections to one host, whatever its role, and gives up on a host that does not answer */
+    public ShardPrimary(ShardConfig shard, Function<HostAndPort, DataSource> sources) {
+        this.shard = shard;
+        this.sources = sources;
+        this.newest = new NewestPrimary(shard.hosts().get(0));
+    }
+
+    /** Returns the host that was found to be the primary last, or the first host before any search. */
+    public HostAndPort host() {
+        return newest.host();
+    }
+
+    /**
+     * @throws SQLException if no host is primary: the refusal of a server, such as a wrong password, or else SQLState 08001 with what
+     *     each host answered
+     */
+    @Override
+    public Connection getConnection() throws SQLException {
+        return new PrimarySearch(shard, sources, newest).run();
+    }
+}

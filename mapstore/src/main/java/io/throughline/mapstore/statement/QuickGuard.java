@@ -1,0 +1,156 @@
+package io.throughline.mapstore.statement;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toSet;
+
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.shard.Receivers;
+import io.throughline.mapstore.shard.Receivers.Receiver;
+import io.throughline.mapstore.table.SqlTerms;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.UserTable;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.postgresql.replication.LogSequenceNumber;
+
+/**
+ * A cheaper form of the {@link CommitGuard} for a member's batches on an ordinary shard. The full checks double the CPU time that
+ * PostgreSQL needs for a batch of one row.
+ *
+ * <p>This guard finds out once that a table is plain and that only physical standbys are in the quorum. After that, each batch only checks
+ * that nothing has changed. A WAL sender serves one receiver all its life, so its process id stands for that receiver. If a setting or a
+ * table has changed, the batch writes nothing and is sent again with the full guard. If the quorum has changed, the full guard confirms the
+ * commit. For one thread.
+ */
+public final class QuickGuard implements Guard {
+
+    private static final String PLAIN = """
+            (SELECT relpersistence = 'p' AND relkind = 'r'%s
+             FROM pg_class WHERE oid = %s::regclass)""";
+
+    /** A user's table may have triggers, because its rows are always read back. */
+    private static final String NOT_INTERCEPTED = " AND NOT relhasrules AND NOT relhastriggers";
+
+    /** The triggers of the change feed run after the write, so they cannot alter it. The type 3 is BEFORE and FOR EACH ROW. */
+    private static final String ONLY_WATCHED =
+            " AND NOT relhasrules AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = pg_class.oid AND tgtype & 3 = 3)";
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+    /** During a longer commit, another receiver may have connected, released it and left. */
+    private static final Duration SHORT_COMMIT = Duration.ofMillis(100);
+
+    private final CommitGuard full;
+    private final Set<String> plain = new HashSet<>();
+    private Set<Integer> standbys = Set.of();
+    private long flushed;
+    private long nextLook = System.nanoTime();
+    private long begun;
+
+    public QuickGuard(CommitGuard full) {
+        this.full = full;
+    }
+
+    /** Returns the guard for a batch that is about to be sent: this one if it knows enough, and otherwise the full one. */
+    public Guard choose(Connection connection, Collection<Table> tables) throws SQLException {
+        if (!arePlain(tables) && System.nanoTime() - nextLook >= 0) {
+            nextLook = System.nanoTime() + BETWEEN_LOOKS.toNanos();
+            look(connection, tables);
+        }
+        begun = System.nanoTime();
+        return arePlain(tables) ? this : full;
+    }
+
+    private boolean arePlain(Collection<Table> tables) {
+        return tables.stream().allMatch(table -> plain.contains(table.name()));
+    }
+
+    /** To be called when a batch has written nothing under this guard. */
+    public void forget() {
+        plain.clear();
+    }
+
+    private void look(Connection connection, Collection<Table> tables) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            if (full.durability() == Durability.STANDBYS) {
+                List<Receiver> quorum = Receivers.of(connection).stream()
+                        .filter(Receiver::inQuorum)
+                        .toList();
+                if (quorum.isEmpty() || !quorum.stream().allMatch(Receiver::standby)) {
+                    forget();
+                    return;
+                }
+                standbys = quorum.stream().map(Receiver::pid).collect(toSet());
+            }
+            for (Table table : tables) {
+                try (ResultSet row = statement.executeQuery("SELECT " + allows(List.of(table)))) {
+                    if (row.next() && row.getBoolean(1)) {
+                        plain.add(table.name());
+                    }
+                }
+            }
+        } catch (SQLException failure) {
+            // The batch itself reports a missing table or right, with proof that nothing was stored.
+            if (connection.isClosed()) {
+                throw failure;
+            }
+        }
+    }
+
+    @Override
+    public String inspect(Collection<Table> tables) {
+        return "(SELECT 'NONE' AS obstacle, false AS intercepted) AS guard";
+    }
+
+    @Override
+    public String allows(Collection<Table> tables) {
+        return tables.stream()
+                .map(table -> " AND " + PLAIN.formatted(unaltered(table), SqlTerms.literal(table.name())))
+                .distinct()
+                .collect(joining("", full.inForce(), ""));
+    }
+
+    private static String unaltered(Table table) {
+        if (table instanceof UserTable) {
+            return "";
+        }
+        return table.config().isWatched() ? ONLY_WATCHED : NOT_INTERCEPTED;
+    }
+
+    @Override
+    public String after() {
+        return full.durability() == Durability.STANDBYS
+                ? "SELECT " + full.inForce() + ", pid, flush_lsn" + CommitGuard.QUORUM
+                : full.after();
+    }
+
+    @Override
+    public boolean confirm(Connection connection, ResultSet after) throws SQLException {
+        if (full.durability() != Durability.STANDBYS) {
+            return full.confirm(connection, after);
+        }
+        long before = flushed;
+        boolean known = true;
+        flushed = 0;
+        while (after.next()) {
+            if (!after.getBoolean(1)) {
+                return false;
+            }
+            known &= standbys.contains(after.getInt(2));
+            flushed = Math.max(
+                    flushed, LogSequenceNumber.valueOf(after.getString(3)).asLong());
+        }
+        if (!known || flushed == 0) {
+            forget();
+        }
+        boolean byAStandby = known && flushed > before && System.nanoTime() - begun < SHORT_COMMIT.toNanos();
+        return byAStandby || full.reachesAStandby(connection);
+    }
+}

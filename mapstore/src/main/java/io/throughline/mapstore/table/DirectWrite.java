@@ -1,0 +1,54 @@
+package io.throughline.mapstore.table;
+
+import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's own write to one row, which it sends straight to the shard.
+ *
+ * @param value null for a {@link Kind#REMOVE}, and only then
+ * @param expected the value that a {@link Kind#REPLACE} replaces; null for the other kinds
+ * @param id a random number by which the row takes the write only once. It is odd if the write has a condition.
+ * @param ttlMillis the entry's time to live, or 0 if it is permanent
+ */
+public record DirectWrite(
+        Kind kind,
+        RowAddress address,
+        @Nullable ColumnValue value,
+        @Nullable ColumnValue expected,
+        long id,
+        long ttlMillis) {
+
+    /** Makes a write without a time to live. */
+    public DirectWrite(
+            Kind kind, RowAddress address, @Nullable ColumnValue value, @Nullable ColumnValue expected, long id) {
+        this(kind, address, value, expected, id, 0);
+    }
+
+    /** The condition under which the row takes the write. */
+    public enum Kind {
+        PUT,
+        REMOVE,
+        PUT_IF_ABSENT,
+        REPLACE;
+
+        public boolean conditional() {
+            return this == PUT_IF_ABSENT || this == REPLACE;
+        }
+
+        public Verb verb() {
+            return this == REMOVE ? Verb.REMOVE : Verb.PUT;
+        }
+    }
+
+    public Table table() {
+        return address.table();
+    }
+
+    /** Describes this write for its errors. */
+    public RowOperation operation() {
+        return address.operation(kind.verb());
+    }
+}

@@ -1,0 +1,135 @@
+package io.throughline.mapstore.table;
+
+import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
+import static io.throughline.mapstore.table.SqlTerms.NOW;
+
+import io.throughline.mapstore.attempt.Attempt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+/** A member's writes to {@code entries}. Each column is one array, so batches of all sizes share a prepared statement. */
+final class EntriesBatches implements Table.Batches {
+
+    private static final String MANY =
+            "SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[][[, ?::bigint[] ]])";
+
+    /** For a single row, arrays cost PostgreSQL more than plain parameters. */
+    private static final String ONE = "SELECT <<?::text, >>?::{key}, ?::smallint, ?::{value}[[, ?::bigint]]";
+
+    /** A plain put leaves {@code not_before} and {@code attempts} as they are. */
+    private static final String PUT = """
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at[[, expires_at]])
+            SELECT <<batch.map, >>batch.key, batch.partition, %s, clock_timestamp()[[, %s]]
+            FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl]])
+            WHERE %s{and_knows_ends}
+            ON CONFLICT (<<map, >>key) DO UPDATE
+            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at[[, expires_at = excluded.expires_at]]""";
+
+    /**
+     * A row takes an attempt unless the deadline has passed, or the row has taken a later direct write or this same operation. An
+     * attempt does not change {@code not_before}. A new row gets the negated deadline there, which refuses nothing. That is also how
+     * the deadline reaches the update branch, which sees only the table's columns.
+     */
+    private static final String ATTEMPT = """
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at[[, expires_at]])
+            SELECT <<batch.map, >>batch.key, batch.partition, %s, -batch.deadline, %s, clock_timestamp()[[, %s]]
+            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]?::bigint[], ?::bigint[])
+                AS batch (<<map, >>key, partition, value, [[ttl, ]]deadline, id)
+            WHERE batch.deadline BETWEEN %s AND %s + ? AND %s{and_knows_ends}
+            ON CONFLICT (<<map, >>key) DO UPDATE
+            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
+                attempts = %s[[, expires_at = excluded.expires_at]]
+            WHERE row.not_before < -excluded.not_before AND %s""";
+
+    /** {@link #ATTEMPT} has locked every row, including those that refused, so this query sees what it decided on. */
+    private static final String ATTEMPT_OUTCOME = """
+            SELECT batch.number, CASE
+                WHEN row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1] THEN 'APPLIED'
+                WHEN batch.id = ANY (row.attempts) THEN 'REPEATED'
+                WHEN row.not_before >= batch.deadline OR batch.deadline <= %s THEN 'OVERTAKEN'
+                ELSE 'AHEAD' END
+            FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) WITH ORDINALITY AS batch (<<map, >>key, deadline, id, number)
+            LEFT JOIN {table} AS row ON <<row.map = batch.map AND >>row.key = batch.key""";
+
+    private static final String DELETE =
+            "DELETE FROM {table} WHERE {keys} AND not_before <= 0 AND attempts IS NULL AND %s";
+
+    /**
+     * A late attempt must not bring a deleted key back, so a row that has seen attempts stays as a tombstone. This runs after
+     * {@link #DELETE}. In the other order, both would miss a row that takes its first attempt in between.
+     */
+    private static final String TOMBSTONE = """
+            UPDATE {table} SET value = NULL, written_at = clock_timestamp()[[, expires_at = NULL]]
+            WHERE {keys} AND value IS NOT NULL AND (not_before > 0 OR attempts IS NOT NULL) AND %s""";
+
+    private final EntriesLayout layout;
+    private final String putOne;
+    private final String putMany;
+    private final String attempt;
+    private final String attemptOutcome;
+    private final String delete;
+    private final String tombstone;
+
+    EntriesBatches(EntriesLayout layout) {
+        String value = layout.value().fromParameter("batch.value");
+        String end = EntriesLayout.endAfter("batch.ttl");
+        this.layout = layout;
+        this.putOne = layout.fill(PUT.formatted(value, end, ONE, MAY_WRITE));
+        this.putMany = layout.fill(PUT.formatted(value, end, MANY, MAY_WRITE));
+        this.attempt = layout.fill(ATTEMPT.formatted(
+                value, RowGuard.takenNow("batch.id"), end, NOW, NOW, MAY_WRITE, RowGuard.REMEMBER, RowGuard.NOT_TAKEN));
+        this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW));
+        this.delete = layout.fill(DELETE.formatted(MAY_WRITE));
+        this.tombstone = layout.fill(TOMBSTONE.formatted(MAY_WRITE));
+    }
+
+    @Override
+    public Sql put(List<RowWrite> rows) {
+        if (rows.size() > 1) {
+            return withRows(Sql.of(putMany), rows);
+        }
+        RowWrite row = rows.get(0);
+        Sql sql = layout.withKey(Sql.of(putOne), row.address().key())
+                .with(partition(row))
+                .with(layout.value(), column(row));
+        return layout.rowsExpire() ? sql.with(row.expiry().ttlMillis()) : sql;
+    }
+
+    @Override
+    public Sql delete(List<RowWrite> rows) {
+        return layout.withKeysOf(Sql.of(delete), rows).then(layout.withKeysOf(Sql.of(tombstone), rows));
+    }
+
+    @Override
+    public Sql attempt(List<RowWrite> rows, Duration maxClockSkew) {
+        List<Attempt> attempts =
+                rows.stream().map(row -> Objects.requireNonNull(row.attempt())).toList();
+        Long[] deadlines = attempts.stream().map(Attempt::deadline).toArray(Long[]::new);
+        Long[] ids = attempts.stream().map(Attempt::id).toArray(Long[]::new);
+        return withRows(Sql.of(attempt), rows)
+                .withArray("int8", deadlines)
+                .withArray("int8", ids)
+                .with(maxClockSkew.toMillis())
+                .then(layout.withKeysOf(Sql.of(attemptOutcome), rows)
+                        .withArray("int8", deadlines)
+                        .withArray("int8", ids));
+    }
+
+    private Sql withRows(Sql sql, List<RowWrite> rows) {
+        layout.withKeysOf(sql, rows)
+                .withArray("int2", rows.stream().map(EntriesBatches::partition).toArray(Short[]::new))
+                .withArray(
+                        layout.value(),
+                        rows.stream().map(EntriesBatches::column).toList());
+        return layout.rowsExpire() ? sql.withArray("int8", EntriesEnds.timesToLive(rows)) : sql;
+    }
+
+    private static short partition(RowWrite row) {
+        return (short) row.address().partition();
+    }
+
+    private static Object column(RowWrite row) {
+        return Objects.requireNonNull(row.value()).column();
+    }
+}

@@ -1,0 +1,123 @@
+package io.throughline.mapstore.table;
+
+import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
+
+import io.throughline.mapstore.row.Key;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The SQL that only a table with the column {@code expires_at} has. */
+final class EntriesEnds implements Table.Ends {
+
+    /**
+     * An expired row becomes a tombstone, so it goes on refusing late attempts. A row that another session has locked is left for the
+     * next purge. {@code coalesce} hides the index on {@code expires_at}, through which each batch could read all expired rows.
+     */
+    private static final String EXPIRE = """
+            WITH expired (<<old_map, >>old_key, old_value) AS MATERIALIZED (
+                SELECT <<map, >>key, value FROM {table}
+                WHERE {keys} AND value IS NOT NULL AND coalesce(expires_at <= now(), false) AND %s
+                FOR NO KEY UPDATE SKIP LOCKED)
+            UPDATE {table} SET value = NULL, expires_at = NULL, written_at = clock_timestamp()
+            FROM expired WHERE {keys} AND <<map = old_map AND >>key = old_key
+            RETURNING key, %s<<, map>>""";
+
+    /**
+     * Changes one column of rows that the member has just seen alive. Such a write counts as done at that moment, so it applies even if
+     * the row has expired since. The purge cannot have come between, because it waits in the same partition's queue.
+     */
+    private static final String CHANGE = """
+            UPDATE {table} AS row SET %s = %s, written_at = clock_timestamp()
+            FROM unnest(<<?::text[], >>?::{key}[], ?::%s[]) AS batch (<<map, >>key, given)
+            WHERE <<row.map = batch.map AND >>row.key = batch.key AND row.value IS NOT NULL AND %s{and_knows_ends}""";
+
+    private static final String EXPIRED = """
+            SELECT key, %s<<, map>> FROM {table}
+            WHERE expires_at <= now() AND value IS NOT NULL AND partition = ANY (?)
+            ORDER BY expires_at OFFSET ? LIMIT ?""";
+
+    private final EntriesLayout layout;
+    private final String declaredMap;
+    private final String expire;
+    private final String changeValues;
+    private final String changeEnds;
+
+    EntriesEnds(EntriesLayout layout, String declaredMap) {
+        this.layout = layout;
+        this.declaredMap = declaredMap;
+        this.expire = layout.fill(EXPIRE.formatted(MAY_WRITE, layout.value().asWritten("old_value")));
+        this.changeValues = layout.fill(
+                CHANGE.formatted("value", layout.value().fromParameter("batch.given"), "{value}", MAY_WRITE));
+        this.changeEnds =
+                layout.fill(CHANGE.formatted("expires_at", EntriesLayout.endAfter("batch.given"), "bigint", MAY_WRITE));
+    }
+
+    static Long[] timesToLive(List<RowWrite> rows) {
+        return rows.stream().map(row -> row.expiry().ttlMillis()).toArray(Long[]::new);
+    }
+
+    @Override
+    public Sql expire(List<RowWrite> rows) {
+        return layout.withKeysOf(layout.withKeysOf(Sql.of(expire), rows), rows);
+    }
+
+    @Override
+    public Sql changeValues(List<RowWrite> rows) {
+        return layout.withKeysOf(Sql.of(changeValues), rows)
+                .withArray(
+                        layout.value(),
+                        rows.stream()
+                                .map(row -> Objects.requireNonNull(row.value()).column())
+                                .toList());
+    }
+
+    @Override
+    public Sql changeEnds(List<RowWrite> rows) {
+        return layout.withKeysOf(Sql.of(changeEnds), rows).withArray("int8", timesToLive(rows));
+    }
+
+    @Override
+    public List<ExpiredKey> expired(Connection connection, Collection<Integer> partitions, int skipped, int limit)
+            throws SQLException {
+        Sql sql = Sql.of(layout.fill(EXPIRED.formatted(layout.value().estimatedBytes("value"))))
+                .withArray("int4", partitions.toArray(Integer[]::new))
+                .with(skipped)
+                .with(limit);
+        List<ExpiredKey> keys = new ArrayList<>();
+        try (PreparedStatement statement = sql.prepare(connection);
+                ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) {
+                keys.add(new ExpiredKey(
+                        mapOf(rows), Objects.requireNonNull(layout.keyType().read(rows, 1)), rows.getInt(2)));
+            }
+        }
+        return keys;
+    }
+
+    @Override
+    public Map<RowAddress, Object> readExpired(ResultSet result, List<RowWrite> rows) throws SQLException {
+        Map<RowAddress, Object> columns = new HashMap<>();
+        while (result.next()) {
+            String map = mapOf(result);
+            Key key = layout.keyType().read(result, 1);
+            Object column = layout.value().read(result, 2);
+            rows.stream()
+                    .map(RowWrite::address)
+                    .filter(row -> row.key().equals(key) && row.table().map().equals(map))
+                    .forEach(row -> columns.put(row, column));
+        }
+        return columns;
+    }
+
+    private String mapOf(ResultSet row) throws SQLException {
+        return layout.map() == null ? declaredMap : row.getString(3);
+    }
+}

@@ -1,0 +1,121 @@
+package io.throughline.mapstore.table;
+
+import io.throughline.mapstore.row.DamagedValueException;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.PGCopyInputStream;
+
+/**
+ * Reads all of {@code entries} with COPY, which delivers one row at a time, whatever its size. A cursor fetches a fixed number of rows,
+ * which is either too few for small values or too many for large ones.
+ */
+record EntriesExport(EntriesLayout layout) implements Table.Export {
+
+    /** The signature and the flags with which COPY's binary format begins. */
+    private static final int COPY_HEADER_BYTES = 15;
+
+    private static final String COPY = "COPY (SELECT key, value[[, CASE WHEN isfinite(expires_at)"
+            + " THEN (extract(epoch FROM expires_at) * 1000)::bigint ELSE 0 END]] FROM {table} WHERE {live}";
+
+    private static final int SAMPLE_KEYS = 2_000;
+
+    @Override
+    public List<String> sampleOfKeys(Connection connection, long estimatedRows) throws SQLException {
+        if (layout.map() != null && estimatedRows < SharedTable.COUNTED_ROWS) {
+            return List.of(); // The sample would read much of a table that may be far larger than this map.
+        }
+        Sql sql = Sql.of(
+                layout.fill("SELECT key FROM {table}" + sample(estimatedRows) + " <<WHERE map = ? >>ORDER BY key"));
+        return keys(connection, layout.keyType(), layout.withMap(sql));
+    }
+
+    static String sample(long estimatedRows) {
+        return " TABLESAMPLE SYSTEM (" + Math.min(100, Math.max(0.01, 100.0 * SAMPLE_KEYS / Math.max(1, estimatedRows)))
+                + ")";
+    }
+
+    static List<String> keys(Connection connection, KeyType keyType, Sql query) throws SQLException {
+        List<String> keys = new ArrayList<>();
+        try (PreparedStatement statement = query.prepare(connection);
+                ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) {
+                keys.add(Objects.requireNonNull(keyType.read(rows, 1)).text());
+            }
+        }
+        return keys;
+    }
+
+    @Override
+    public void read(Connection connection, Table.Range range, EntryConsumer entries)
+            throws SQLException, InterruptedException {
+        PGConnection postgres = connection.unwrap(PGConnection.class);
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            // One statement exports the whole range. The socket's timeout still notices a silent server.
+            statement.execute("SET LOCAL statement_timeout = 0");
+        }
+        String sql = layout.fill(COPY)
+                + (layout.map() == null ? "" : " AND map = '" + postgres.escapeLiteral(layout.map()) + "'")
+                + bound(postgres, ">", range.after())
+                + bound(postgres, "<=", range.to())
+                + " ORDER BY key) TO STDOUT (FORMAT binary)";
+        try {
+            readRows(new DataInputStream(new PGCopyInputStream(postgres, sql)), entries);
+        } catch (IOException e) {
+            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.toString(), e);
+        }
+        connection.commit();
+    }
+
+    /** COPY takes no parameters, so the key is an escaped literal. */
+    private String bound(PGConnection postgres, String operator, @Nullable String key) throws SQLException {
+        return key == null
+                ? ""
+                : " AND key " + operator + " '"
+                        + postgres.escapeLiteral(
+                                layout.key().text(layout.bound(key).column())) + "'";
+    }
+
+    /** The layout is that of "Binary Format" in PostgreSQL's page on COPY. */
+    private void readRows(DataInputStream copy, EntryConsumer entries)
+            throws IOException, SQLException, InterruptedException {
+        copy.readFully(new byte[COPY_HEADER_BYTES]);
+        field(copy); // the header's extension
+        while (copy.readShort() >= 0) {
+            Key key = layout.keyType().fromColumn(layout.key().fromCopy(field(copy)));
+            byte[] value = field(copy);
+            long end = layout.rowsExpire() ? ByteBuffer.wrap(field(copy)).getLong() : 0;
+            try {
+                entries.entry(
+                        key,
+                        layout.valueType().fromColumn(layout.value().fromCopy(value)),
+                        end == 0 ? null : Instant.ofEpochMilli(end));
+            } catch (DamagedValueException e) {
+                entries.damaged(key, String.valueOf(e.getMessage()));
+            }
+        }
+        if (copy.read() >= 0) { // reading to the end also completes the statement
+            throw new IOException("COPY has sent data after its trailer");
+        }
+    }
+
+    private static byte[] field(DataInputStream copy) throws IOException {
+        byte[] field = new byte[copy.readInt()];
+        copy.readFully(field);
+        return field;
+    }
+}

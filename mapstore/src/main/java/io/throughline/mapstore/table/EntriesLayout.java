@@ -1,0 +1,110 @@
+package io.throughline.mapstore.table;
+
+import io.throughline.mapstore.row.ColumnType;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What differs between the {@code entries} tables of two maps.
+ *
+ * @param name the table's name as it stands in SQL
+ * @param map the map's name if the table holds all maps of a pattern, and otherwise null
+ * @param rowsExpire whether the table has the column {@code expires_at}
+ */
+record EntriesLayout(
+        String name,
+        KeyType keyType,
+        ValueType valueType,
+        @Nullable String map,
+        boolean rowsExpire) {
+
+    private static final Pattern IF_SHARED = Pattern.compile("<<(.*?)>>");
+
+    private static final Pattern IF_ROWS_EXPIRE = Pattern.compile("\\[\\[(.*?)]]");
+
+    /** With the time of the transaction's start, all statements of a direct write agree on whether the row has expired. */
+    private static final String LIVE =
+            "%1$svalue IS NOT NULL[[ AND (%1$sexpires_at IS NULL OR %1$sexpires_at > now())]]";
+
+    /** Without this setting, the constraint of {@code sql/expiry} refuses a write that leaves an end in its row. */
+    private static final String KNOWS_ENDS =
+            "[[ AND set_config('throughline.entry_ttl', '{table}', true) IS NOT NULL]]";
+
+    private static final String KEYS = "key = ANY (?::{key}[])";
+
+    /**
+     * With {@code map = ? AND key = ANY (?)}, PostgreSQL 15 searches the index by the map alone if the average map is small, and then reads
+     * all rows of a large one. A join on both columns does not allow that plan.
+     */
+    private static final String MAPS_AND_KEYS = "(map, key) IN (SELECT * FROM unnest(?::text[], ?::{key}[]))";
+
+    ColumnType key() {
+        return keyType.column();
+    }
+
+    ColumnType value() {
+        return valueType.column();
+    }
+
+    /**
+     * Replaces {@code {table}} with the table's name, {@code {key}} and {@code {value}} with the types of their parameters, and
+     * {@code {keys}} with the condition for a list of keys. Text between {@code <<} and {@code >>} is kept only for a shared table, and
+     * text between {@code [[} and {@code ]]} only if rows expire.
+     *
+     * <p>{@code {live}} becomes the condition for a row that has an entry, and {@code {row.live}} the same for the alias {@code row}. Put
+     * them in parentheses to negate them. A write that may leave an end in its row must append {@code {and_knows_ends}} to its condition.
+     */
+    String fill(String sql) {
+        String expanded = sql.replace("{live}", LIVE.formatted(""))
+                .replace("{row.live}", LIVE.formatted("row."))
+                .replace("{and_knows_ends}", KNOWS_ENDS);
+        return IF_SHARED
+                .matcher(IF_ROWS_EXPIRE.matcher(expanded).replaceAll(rowsExpire ? "$1" : ""))
+                .replaceAll(map == null ? "" : "$1")
+                .replace("{keys}", map == null ? KEYS : MAPS_AND_KEYS)
+                .replace("{key}", key().parameterType())
+                .replace("{value}", value().parameterType())
+                .replace("{table}", name);
+    }
+
+    /** Returns SQL for the end of an entry that is written now, with a time to live in milliseconds. It is null for 0. */
+    static String endAfter(String ttl) {
+        return "clock_timestamp() + nullif(" + ttl + ", 0) * interval '1 millisecond'";
+    }
+
+    /** Adds the map's name as the next parameter if the table is shared. */
+    Sql withMap(Sql sql) {
+        return map == null ? sql : sql.with(map);
+    }
+
+    Sql withKey(Sql sql, Key key) {
+        return withMap(sql).with(keyType, key);
+    }
+
+    /** Adds the parameters of {@code {keys}}. */
+    Sql withKeys(Sql sql, List<Key> keys) {
+        if (map != null) {
+            sql.withArray("text", Collections.nCopies(keys.size(), map).toArray(String[]::new));
+        }
+        return sql.withArray(keyType, keys);
+    }
+
+    /** Like {@link #withKeys}, for rows that may belong to different maps of this table. */
+    Sql withKeysOf(Sql sql, List<RowWrite> rows) {
+        if (map != null) {
+            sql.withArray("text", rows.stream().map(row -> row.table().map()).toArray(String[]::new));
+        }
+        return sql.withArray(
+                keyType, rows.stream().map(row -> row.address().key()).toList());
+    }
+
+    /** Converts a bound of a {@link Table.Range}, which was printed from a row. */
+    Key bound(String key) {
+        return keyType.find(key).orElseThrow(() -> new IllegalArgumentException(name + " cannot have the key " + key));
+    }
+}

@@ -1,0 +1,85 @@
+package io.throughline.mapstore.table;
+
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.DamagedValueException;
+import io.throughline.mapstore.row.InvalidRowException;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.row.RowOperation.Verb;
+
+/** The row that an operation reads or writes. Two operations with equal addresses cannot share a statement. */
+public record RowAddress(Table table, Key key, int partition, String shard) {
+
+    /**
+     * Checks an application's key.
+     *
+     * @param verb what the error calls the operation
+     * @throws RefusedException if no row of the table can have this key, or the operation writes to a table that is only read
+     */
+    public static RowAddress of(Verb verb, Table table, Object key, int partition, String shard) {
+        if (verb != Verb.LOAD && table.isReadOnly()) {
+            throw new RowOperation(verb, table.map(), table.keyType().print(key), partition, shard)
+                    .refused(
+                            ErrorCode.DATABASE_REFUSED,
+                            "the map is read-only, because " + table.name()
+                                    + " is a view or the map has read-only: true",
+                            "Write to the table with SQL.",
+                            null);
+        }
+        try {
+            return new RowAddress(table, table.keyType().check(key), partition, shard);
+        } catch (InvalidRowException e) {
+            throw new RowOperation(verb, table.map(), table.keyType().print(key), partition, shard).invalid(e);
+        }
+    }
+
+    /** Describes an operation on this row for its errors. */
+    public RowOperation operation(Verb verb) {
+        return new RowOperation(verb, table.map(), key.text(), partition, shard);
+    }
+
+    /** @throws RefusedException if the value cannot be put into this row */
+    public ColumnValue check(Object value) {
+        try {
+            return table.check(key, value);
+        } catch (InvalidRowException e) {
+            throw operation(Verb.PUT).invalid(e);
+        }
+    }
+
+    /** As {@link #check}, for a value that is only compared with the row's. */
+    public ColumnValue checkExpected(Object value) {
+        try {
+            return table.valueType().check(value, table.config().maxValueBytes());
+        } catch (InvalidRowException e) {
+            throw operation(Verb.PUT).invalid(e);
+        }
+    }
+
+    /**
+     * Converts what was read from this row's value column.
+     *
+     * @throws RefusedException if the row is damaged, or the map's format cannot hold it
+     */
+    public Object value(Object column) {
+        try {
+            return table.value(column);
+        } catch (InvalidRowException unfit) {
+            throw operation(Verb.LOAD)
+                    .refused(
+                            unfit.code(),
+                            unfit.fault(),
+                            "Correct the row, omit the column, or use value-format: json. If the column has a new type, restart the members.",
+                            null);
+        } catch (DamagedValueException damaged) {
+            throw operation(Verb.LOAD)
+                    .refused(
+                            ErrorCode.ROW_DAMAGED,
+                            String.valueOf(damaged.getMessage()),
+                            "Restore the row from a backup, or replace it with set or delete, which do not read it.",
+                            null);
+        }
+    }
+}

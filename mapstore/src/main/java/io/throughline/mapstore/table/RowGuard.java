@@ -1,0 +1,26 @@
+package io.throughline.mapstore.table;
+
+/**
+ * The conditions by which a row of {@code entries} takes each operation only once (docs/attempts.md). They are the same for an attempt
+ * through a member and for a client's direct write. They stand in the update branch of an upsert, where {@code excluded} is the new row
+ * and {@code row} is the existing one.
+ */
+public final class RowGuard {
+
+    /** An id and the time when it was taken, for each of the last four operations. */
+    public static final int REMEMBERED = 8;
+
+    static final String REMEMBER = "(excluded.attempts || row.attempts)[1:" + REMEMBERED + "]";
+
+    static final String NOT_TAKEN = "(row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))";
+
+    /** Its parameter is the time from which an earlier copy may have been taken and then pushed out of the array. */
+    static final String NOT_FORGOTTEN = "coalesce(row.attempts[" + REMEMBERED + "], 0) < ?";
+
+    private RowGuard() {}
+
+    /** Returns SQL for what the row remembers of the operation with this id. */
+    static String takenNow(String id) {
+        return "ARRAY[" + id + ", " + SqlTerms.NOW + "]";
+    }
+}

@@ -1,0 +1,320 @@
+package io.throughline.mapstore.table;
+
+import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.InvalidRowException;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.TimeToLive;
+import io.throughline.mapstore.row.ValueType;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table that holds a map's rows, and all SQL on those rows. No other package knows its columns.
+ *
+ * <p>The SQL is grouped by purpose. Methods that return {@link Sql} only build it, because their callers send it in one round trip with
+ * the writer's lock and the checks around a commit. Methods that take a connection run their SQL themselves. The methods for commands
+ * take and return keys as {@link KeyType#print} writes them, which is also how files and checkpoints hold them.
+ *
+ * <p>Implementations are immutable, and are equal if their maps' configurations are.
+ */
+public interface Table {
+
+    static Table of(GridMapConfig map) {
+        return map.hasUserTable() ? new UserTable(map) : new EntriesTable(map);
+    }
+
+    GridMapConfig config();
+
+    /** Returns the name of the map. */
+    default String map() {
+        return config().name();
+    }
+
+    /** Returns the name of the table as it stands in SQL. */
+    default String name() {
+        return config().table();
+    }
+
+    KeyType keyType();
+
+    ValueType valueType();
+
+    /** @throws InvalidRowException if the value cannot be put into the key's row */
+    default ColumnValue check(Key key, Object value) throws InvalidRowException {
+        return valueType().check(value, config().maxValueBytes());
+    }
+
+    /**
+     * Converts a column that was read into what applications get.
+     *
+     * @throws InvalidRowException if the map's format cannot hold it
+     * @throws DamagedValueException if the row is damaged
+     */
+    default Object value(Object column) throws InvalidRowException {
+        return valueType().fromColumn(column);
+    }
+
+    default boolean isReadOnly() {
+        return false;
+    }
+
+    Batches batches();
+
+    DirectWrites directWrites();
+
+    Reads reads();
+
+    /** Only a map with {@code entry-ttl: row} may be asked for this. */
+    Ends ends();
+
+    Locks locks();
+
+    Pages pages();
+
+    Tombstones tombstones();
+
+    Export export();
+
+    /** @param pieceBytes about how many bytes of values a scan holds at a time */
+    Scans scans(int pieceBytes);
+
+    /**
+     * @param partitions limits ranges to the rows that name one of these partitions; empty for all rows
+     * @param withBeginning whether the first characters of each value are read too
+     * @param partitionOf gives a key's partition, for a table that does not store it. Such a table does not limit its ranges.
+     */
+    Audit audit(Collection<Integer> partitions, boolean withBeginning, ToIntFunction<String> partitionOf);
+
+    /** Returns PostgreSQL's estimate of the number of rows, or 0 if it has none yet. */
+    default long estimatedRows(Connection connection) throws SQLException {
+        return Sql.of("SELECT greatest(reltuples, 0)::bigint FROM pg_class WHERE oid = ?::regclass")
+                .with(name())
+                .number(connection);
+    }
+
+    /** Returns whether the table has the column for {@code entry-ttl: row}, whatever the configuration says. */
+    boolean hasExpiryColumn(Connection connection) throws SQLException;
+
+    /** Looks up one row, or its tombstone, with the given number of characters of its value. */
+    Optional<RowSummary> lookUp(Connection connection, String key, int characters) throws SQLException;
+
+    /** Reads the result of {@link Reads#values} or {@link Reads#valuesOnStandby}: the value's column for each key. */
+    default Map<Key, Object> readValues(ResultSet rows) throws SQLException {
+        Map<Key, Object> columns = new HashMap<>();
+        while (rows.next()) {
+            Key key = Objects.requireNonNull(keyType().read(rows, 1));
+            if (columns.put(key, valueType().column().read(rows, 2)) != null) {
+                throw foundTwice(key);
+            }
+        }
+        return columns;
+    }
+
+    /** Returns the error for a key with several rows, which nothing prevents in a view. 21000 is "cardinality violation". */
+    default SQLException foundTwice(Key key) {
+        return new SQLException(name() + " has several rows with the key " + key.text(), "21000");
+    }
+
+    /**
+     * A member's writes. The rows are sorted by map and key, and no row comes twice. The first row belongs to this map, and the others may
+     * belong to any map that shares its table. Nothing is written unless {@link SqlTerms#MAY_WRITE}.
+     */
+    interface Batches {
+
+        Sql put(List<RowWrite> rows);
+
+        Sql delete(List<RowWrite> rows);
+
+        /**
+         * The last statement returns a row for each attempt: its position, counted from 1, and the name of its {@link AttemptOutcome}.
+         *
+         * @param maxClockSkew how far a deadline may be ahead of the shard's clock
+         */
+        Sql attempt(List<RowWrite> rows, Duration maxClockSkew);
+    }
+
+    /** The ends of rows. The methods that return SQL take rows as {@link Batches} does. */
+    interface Ends {
+
+        /** @param bytes about how large the value is */
+        record ExpiredKey(String map, Key key, int bytes) {}
+
+        /** Removes those of the entries that have expired. {@link #readExpired} reads the result. */
+        Sql expire(List<RowWrite> rows);
+
+        /** Returns the column of the last value of each entry that was removed. */
+        Map<RowAddress, Object> readExpired(ResultSet result, List<RowWrite> rows) throws SQLException;
+
+        /** Replaces the values of existing entries, which keep their ends. */
+        Sql changeValues(List<RowWrite> rows);
+
+        /** Gives existing entries a new time to live. */
+        Sql changeEnds(List<RowWrite> rows);
+
+        /** Finds expired entries of all maps in the table, those that expired first before the others. */
+        List<ExpiredKey> expired(Connection connection, Collection<Integer> partitions, int skipped, int limit)
+                throws SQLException;
+    }
+
+    /** A client's writes. A row refuses a write whose deadline is not later than that of the last one it took. */
+    interface DirectWrites {
+
+        /** Makes the row refuse all copies of the write that have an earlier deadline. */
+        Sql seal(RowAddress row, long deadline, Duration maxClockSkew);
+
+        /**
+         * Writes if {@link SqlTerms#MAY_WRITE}. The last statement returns one row: whether the row has taken this write, the latest
+         * deadline that it has seen, its value, the operations that it remembers, and the shard's time.
+         *
+         * @param forgottenFrom nothing is written if the oldest operation that the row remembers was taken at this time or later
+         */
+        Sql write(DirectWrite write, long deadline, long forgottenFrom, Duration maxClockSkew);
+    }
+
+    /**
+     * Queries by key, which leave out absent keys. Those for a standby also leave out rows that may be newer than what the primary
+     * showed: such a commit may still wait for its standbys, and a reader who went to the primary next would see the older value again.
+     * Their argument {@code oldest} is the oldest transaction that was running on the primary.
+     */
+    interface Reads {
+
+        /** Returns a query for each key and its value. */
+        Sql values(List<Key> keys);
+
+        /** As {@link #values}, with the rows that have expired and are not yet purged. */
+        Sql valuesEvenIfExpired(List<Key> keys);
+
+        /** As {@link #values}, and finds nothing unless {@link SqlTerms#FRESH}. */
+        Sql valuesOnStandby(List<Key> keys, String oldest);
+
+        /**
+         * Returns a subquery with the columns {@code key}, {@code value} and {@code bytes}, which is the value's size. If rows expire, the
+         * column {@code ttl} has the milliseconds that the entry has left, as {@link TimeToLive#ofHazelcast} takes them.
+         */
+        Sql withSizes(List<Key> keys);
+
+        Sql withSizesOnStandby(List<Key> keys, String oldest);
+    }
+
+    /** Statements that find out which rows others have locked. The caller rolls them back. */
+    interface Locks {
+
+        /** Returns a query that never waits. For each key that has a row, it returns the key and whether the row is free. */
+        Sql freeRows(List<Key> keys, boolean toDelete);
+
+        /** Returns a statement that waits while another transaction inserts this key. */
+        Sql insert(RowWrite row);
+
+        /** Returns a query for the id of the transaction that last locked the row, as text. */
+        Sql locker(Key key);
+    }
+
+    /**
+     * Goes through the table by its pages on disk. Each query is short, so no snapshot keeps old rows from being vacuumed. Rows that are
+     * written meanwhile may be missed. A range of pages includes {@code first} and excludes {@code end}.
+     */
+    interface Pages {
+
+        /** The timestamp before all rows. */
+        String EVER = "-infinity";
+
+        /** A key, and about how many bytes its value has. */
+        record StoredKey(Key key, int bytes) {}
+
+        long count(Connection connection) throws SQLException;
+
+        /** Returns the keys that were written at the timestamp {@code since} or later. */
+        List<StoredKey> keys(Connection connection, long first, long end, String since) throws SQLException;
+
+        /** Estimates the earliest timestamp whose later rows fit into this many entries and bytes of memory. */
+        String newest(Connection connection, long pages, long entries, long bytes) throws SQLException;
+    }
+
+    /** What deleted keys leave behind, in ranges of pages as {@link Pages} has them. */
+    interface Tombstones {
+
+        long pages(Connection connection) throws SQLException;
+
+        /** Deletes the tombstones that are older than the retention, of all maps in the table, and returns their number. */
+        int purge(Connection connection, long first, long end, Duration retention) throws SQLException;
+    }
+
+    /**
+     * Reads all entries for the calls on a whole map. The connection must be in a transaction. The reading stops when {@code rows} returns
+     * false.
+     */
+    interface Scans {
+
+        long count(Connection connection) throws SQLException;
+
+        boolean hasAny(Connection connection) throws SQLException;
+
+        /** Reads with one query, in any order. */
+        void readAll(Connection connection, Selection selection, Predicate<ScannedRow> rows) throws SQLException;
+
+        /**
+         * Reads in the order of the keys.
+         *
+         * @param after null to begin with the first key
+         * @param expected how many rows each query asks for
+         */
+        void readInOrder(
+                Connection connection,
+                Selection selection,
+                @Nullable Key after,
+                Predicate<ScannedRow> rows,
+                int expected)
+                throws SQLException;
+    }
+
+    /** The keys with {@code after < key <= to}, in PostgreSQL's order. A bound that is null does not limit the range. */
+    record Range(@Nullable String after, @Nullable String to) {}
+
+    /** Reads all entries in the order of their keys. */
+    interface Export {
+
+        /** Receives each entry. */
+        interface EntryConsumer {
+            /** @param expiresAt the end of the entry on the shard's clock, or null if it is permanent */
+            void entry(Key key, Object value, @Nullable Instant expiresAt) throws SQLException, InterruptedException;
+
+            /** @param fault a clause that says why the row's bytes are no value */
+            void damaged(Key key, String fault);
+        }
+
+        /** Returns some keys from all over the table, in order, without reading a large table whole. */
+        List<String> sampleOfKeys(Connection connection, long estimatedRows) throws SQLException;
+
+        /** Reads a range in one transaction. After an exception, the caller must close the connection. */
+        void read(Connection connection, Range range, EntryConsumer entries) throws SQLException, InterruptedException;
+    }
+
+    /** Reads the sizes and hashes of rows, tombstones included, so that nodes can be compared without moving their values. */
+    interface Audit {
+
+        /** Returns the next rows in the order of their keys. */
+        List<AuditedRow> page(Connection connection, @Nullable String after, int limit) throws SQLException;
+
+        List<AuditedRow> rows(Connection connection, Range range) throws SQLException;
+
+        RowsSum sum(Connection connection, Range range) throws SQLException;
+
+        /** Returns an entry for each key, in any partition. A key without a row has {@link AuditedRow#missing}. */
+        Map<String, AuditedRow> rows(Connection connection, Collection<String> keys) throws SQLException;
+    }
+}

@@ -1,0 +1,31 @@
+package io.throughline.mapstore.table;
+
+import io.throughline.mapstore.row.ValueType;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Exports a user's table through a subquery that has the columns of {@code entries}. */
+record UserExport(UserLayout layout, ValueType valueType) implements Table.Export {
+
+    @Override
+    public List<String> sampleOfKeys(Connection connection, long estimatedRows) throws SQLException {
+        if (layout.shape().view()) {
+            return List.of();
+        }
+        return EntriesExport.keys(
+                connection,
+                layout.keyType(),
+                Sql.of("SELECT " + layout.readKey() + " FROM " + layout.table() + EntriesExport.sample(estimatedRows)
+                        + " WHERE " + layout.key() + " IS NOT NULL ORDER BY " + layout.key()));
+    }
+
+    @Override
+    public void read(Connection connection, Table.Range range, EntryConsumer entries)
+            throws SQLException, InterruptedException {
+        String rows = "(SELECT " + layout.readKey() + " AS key, " + layout.document() + " AS value" + layout.entries()
+                + ") AS entries";
+        new EntriesExport(new EntriesLayout(rows, layout.keyType(), valueType, null, false))
+                .read(connection, range, entries);
+    }
+}

@@ -1,0 +1,146 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.map.IMap;
+import com.hazelcast.spi.impl.executionservice.ExecutionService;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EarlyLoadsTest {
+
+    private static final String SHARD = "shard-1";
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private EmbeddedGrid grid;
+    private IMap<String, String> kv;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "partitions: 7\nread: {timeout: 6s}\n");
+        kv = grid.kv();
+    }
+
+    @AfterAll
+    void end() {
+        grid.close();
+    }
+
+    private long threadsAskedFor() {
+        return ((HazelcastInstanceProxy) grid.member(0))
+                .getOriginal()
+                .node
+                .getNodeEngine()
+                .getExecutionService()
+                .getExecutor(ExecutionService.MAP_STORE_OFFLOADABLE_EXECUTOR)
+                .getCompletedTaskCount();
+    }
+
+    /** On a busy machine some get one, as their lane is late. */
+    @Test
+    void misses_of_get_getAll_and_put_take_no_thread() {
+        kv.set("a", "1");
+        List<Runnable> misses = List.of(
+                () -> assertThat(kv.get("a")).isEqualTo("1"),
+                () -> assertThat(kv.getAll(Set.of("a", "none"))).isEqualTo(Map.of("a", "1")),
+                () -> assertThat(kv.put("a", "1")).isEqualTo("1"));
+        for (Runnable miss : misses) {
+            await().atMost(PATIENCE).until(() -> {
+                long before = threadsAskedFor();
+                for (int time = 0; time < 10; time++) {
+                    kv.evict("a");
+                    miss.run();
+                }
+                return threadsAskedFor() - before < 5;
+            });
+            assertThat(kv.getEntryView("a").getTtl()).isEqualTo(5_000);
+        }
+    }
+
+    @Test
+    void whatever_has_left_memory_the_map_answers_as_a_plain_one() {
+        Random random = new Random(5);
+        Map<String, String> model = new HashMap<>();
+        for (int step = 0; step < 400; step++) {
+            String key = "key-" + random.nextInt(60);
+            String value = "value-" + step;
+            switch (random.nextInt(6)) {
+                case 0 -> assertThat(kv.get(key)).isEqualTo(model.get(key));
+                case 1 -> assertThat(kv.put(key, value)).isEqualTo(model.put(key, value));
+                case 2 -> assertThat(kv.putIfAbsent(key, value)).isEqualTo(model.putIfAbsent(key, value));
+                case 3 -> assertThat(kv.remove(key)).isEqualTo(model.remove(key));
+                case 4 -> kv.evictAll();
+                default -> {
+                    Set<String> keys = new HashSet<>();
+                    random.ints(random.nextInt(400), 0, 400).forEach(number -> keys.add("key-" + number));
+                    Map<String, String> expected = new HashMap<>(model);
+                    expected.keySet().retainAll(keys);
+                    assertThat(kv.getAll(keys)).isEqualTo(expected);
+                }
+            }
+        }
+    }
+
+    @Test
+    void a_getAll_that_was_refused_leaves_no_load_behind() throws SQLException {
+        Set<String> keys =
+                IntStream.range(0, 50).mapToObj(number -> "cold-" + number).collect(Collectors.toSet());
+        try (Connection other = grid.database().connect(SHARD);
+                Statement lock = other.createStatement()) {
+            other.setAutoCommit(false);
+            lock.execute("LOCK TABLE kv.entries");
+
+            assertThatThrownBy(() -> kv.getAll(keys)).hasMessageContaining("[REFUSED SHARD_UNAVAILABLE]");
+
+            await().during(Duration.ofSeconds(1))
+                    .atMost(PATIENCE)
+                    .until(() -> grid.database()
+                            .query(
+                                    SHARD,
+                                    "SELECT 1 FROM pg_locks WHERE NOT granted AND relation = 'kv.entries'::regclass")
+                            .isEmpty());
+        }
+    }
+
+    @Test
+    void a_miss_that_gets_no_answer_is_refused_in_time_and_its_partition_goes_on() throws SQLException {
+        String key = grid.keyOn(grid.member(0), SHARD);
+        kv.set(key, "v");
+        kv.evict(key);
+        try (Connection other = grid.database().connect(SHARD);
+                Statement lock = other.createStatement()) {
+            other.setAutoCommit(false);
+            lock.execute("LOCK TABLE kv.entries");
+
+            assertThat(kv.getAsync(key))
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .withMessageContaining("[REFUSED SHARD_UNAVAILABLE]")
+                    .withMessageContaining("read.timeout");
+        }
+        assertThat(kv.get(key)).isEqualTo("v");
+    }
+}

@@ -1,0 +1,72 @@
+package io.throughline.mapstore.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.ConfigAccessor;
+import com.hazelcast.config.JavaSerializationFilterConfig;
+import com.hazelcast.config.YamlConfigBuilder;
+import java.io.FileNotFoundException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Filters that an application has written itself. UserClassesTest in grid-member covers the shipped ones with a member. */
+class SerializationFiltersTest {
+
+    private static final List<String> SHOP = List.of("com.example.shop");
+
+    @Test
+    void without_the_setting_the_shipped_filters_stay_as_they_are() throws FileNotFoundException {
+        Config config = shipped();
+
+        SerializationFilters.complete(config, List.of());
+
+        assertThat(config.getSerializationConfig()).isEqualTo(shipped().getSerializationConfig());
+    }
+
+    @Test
+    void only_lambdas_are_taken_off_the_blacklist() throws FileNotFoundException {
+        Config config = shipped();
+
+        SerializationFilters.complete(config, SHOP);
+
+        var blacklist = config.getSerializationConfig()
+                .getJavaSerializationFilterConfig()
+                .getBlacklist();
+        assertThat(blacklist.isListed("java.lang.invoke.SerializedLambda")).isFalse();
+        assertThat(blacklist.isListed("java.lang.invoke.MethodType")).isTrue();
+    }
+
+    @Test
+    void a_filter_that_only_blocks_gets_no_allow_list() {
+        Config config = new Config();
+        JavaSerializationFilterConfig java = new JavaSerializationFilterConfig().setDefaultsDisabled(true);
+        JavaSerializationFilterConfig compact = new JavaSerializationFilterConfig().setDefaultsDisabled(true);
+        config.getSerializationConfig().setJavaSerializationFilterConfig(java);
+        config.getSerializationConfig().getCompactSerializationConfig().setZeroConfigFilter(compact);
+
+        SerializationFilters.complete(config, SHOP);
+
+        assertThat(java.getWhitelist().isEmpty()).isTrue();
+        assertThat(ConfigAccessor.getWhitelistOrNull(compact)).isNull();
+    }
+
+    @Test
+    void a_package_is_reported_if_the_filter_was_not_opened_or_blocks_it() throws FileNotFoundException {
+        Config config = shipped();
+        assertThat(SerializationFilters.stillRefused(config, SHOP)).isEqualTo(SHOP);
+
+        SerializationFilters.complete(config, SHOP);
+        assertThat(SerializationFilters.stillRefused(config, SHOP)).isEmpty();
+
+        config.getSerializationConfig()
+                .getJavaSerializationFilterConfig()
+                .getBlacklist()
+                .addPrefixes("com.example.");
+        assertThat(SerializationFilters.stillRefused(config, SHOP)).isEqualTo(SHOP);
+    }
+
+    private static Config shipped() throws FileNotFoundException {
+        return new YamlConfigBuilder("../config/hazelcast.yaml").build();
+    }
+}

@@ -1,0 +1,145 @@
+package io.throughline.mapstore.shard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.throughline.localpostgres.handmade.HandMadeServer;
+import io.throughline.mapstore.config.ConnectionsConfig;
+import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.routing.Routes;
+import io.throughline.mapstore.routing.ShardMap;
+import io.throughline.mapstore.scan.Scanners;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntSupplier;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hosts that answer, and must not be taken for the primary. */
+class ShardPrimaryTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Test
+    void a_former_primary_that_comes_back_is_refused() throws SQLException {
+        try (HandMadeServer former = HandMadeServer.start();
+                HandMadeServer promoted = former.standby("promoted")) {
+            DataSource primary = primaryAmong(former, promoted);
+            primary.getConnection().close();
+            former.stop();
+            promoted.promote();
+            primary.getConnection().close();
+
+            former.startAgain();
+            promoted.stop();
+
+            assertThatThrownBy(primary::getConnection)
+                    .hasMessageContaining(former.address() + " is a former primary: it is on timeline 1, and "
+                            + promoted.address() + " was on 2");
+        }
+    }
+
+    @Test
+    void scans_leave_a_former_primary_as_soon_as_the_member_has_seen_the_new_one(@TempDir Path folder)
+            throws IOException {
+        try (HandMadeServer former = HandMadeServer.start();
+                HandMadeServer promoted = former.standby("promoted")) {
+            GridConfig config = new GridConfigReader()
+                    .read(Files.writeString(folder.resolve("throughline.yaml"), """
+                            database: {name: postgres, user: postgres, password-file: "%s"}
+                            shards: {shard-1: {hosts: ["%s", "%s"]}}
+                            maps: {kv: {value-format: text, whole-map-calls: stored}}
+                            read: {timeout: 2m}
+                            """.formatted(
+                                    former.passwordFile(), former.address(), promoted.address())));
+            ShardConnections connections = connectionsTo(former);
+            ShardConfig shard = config.shards().get(0);
+            ShardPrimary primary = connections.primaryOf(shard);
+            Routes routes = new Routes(ShardMap.initial(config.partitions(), List.of(shard.name())), Map.of());
+            try (Scanners scanners = new Scanners(config, routes, Map.of(shard, primary), connections)) {
+                IntSupplier scannedPort =
+                        () -> scanners.of("kv", 0).run(config.map("kv").orElseThrow(), ShardPrimaryTest::portOf);
+                assertThat(scannedPort.getAsInt()).isEqualTo(former.port());
+
+                // This turns new connections away from the former primary, and leaves the scanner's open.
+                promoted.promote();
+                former.execute(
+                        "postgres", "ALTER SYSTEM SET default_transaction_read_only = on", "SELECT pg_reload_conf()");
+                await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> {
+                    try (Connection forWrites = primary.getConnection()) {
+                        return portOf(forWrites) == promoted.port();
+                    }
+                });
+
+                assertThat(scannedPort.getAsInt()).isEqualTo(promoted.port());
+            }
+        }
+    }
+
+    private static int portOf(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT current_setting('port')::int")) {
+            row.next();
+            return row.getInt(1);
+        }
+    }
+
+    @Test
+    void one_servers_refusal_is_final_only_while_no_host_is_down() throws IOException {
+        try (HandMadeServer first = HandMadeServer.start();
+                HandMadeServer second = first.standby("second")) {
+            DataSource primary = primaryAmong(first, second);
+            rejectEveryone(second);
+            first.stop();
+            assertRefusal(primary, "08001", second);
+
+            rejectEveryone(first);
+            assertRefusal(primary, "28000", first);
+        }
+    }
+
+    private static void rejectEveryone(HandMadeServer server) throws IOException {
+        if (Files.exists(server.data().resolve("postmaster.pid"))) {
+            server.stop();
+        }
+        Files.writeString(server.data().resolve("pg_hba.conf"), "host all all 127.0.0.1/32 reject\n");
+        server.startAgain();
+    }
+
+    private static void assertRefusal(DataSource primary, String state, HandMadeServer refusing) {
+        assertThatThrownBy(primary::getConnection)
+                .hasMessageContaining(refusing.address() + " answers: FATAL: pg_hba.conf rejects")
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+    }
+
+    private static ShardConnections connectionsTo(HandMadeServer server) {
+        return new ShardConnections(
+                "postgres",
+                new Credentials("postgres", new Secret(server.password())),
+                new ConnectionsConfig(1, PATIENCE, PATIENCE, PATIENCE, Tls.DISABLE, null),
+                "a test");
+    }
+
+    private static DataSource primaryAmong(HandMadeServer first, HandMadeServer second) {
+        return connectionsTo(first)
+                .primaryOf(new ShardConfig(
+                        "shard-1", List.of(HostAndPort.parse(first.address()), HostAndPort.parse(second.address()))));
+    }
+}

@@ -1,0 +1,35 @@
+package io.throughline.torture.clients;
+
+import io.throughline.torture.format.ValueTexts;
+import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Request;
+import java.util.function.BiFunction;
+
+/** Passes each request to the calls of its map. */
+public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders) implements GridCalls {
+
+    /**
+     * @param values those of the maps that have tables of ours
+     * @param open returns the calls of the map with this name and these values
+     */
+    public static GridCalls of(ValueTexts values, BiFunction<String, ValueTexts, GridCalls> open) {
+        return new CallsByMap(
+                open.apply(MapName.KV.text(), values),
+                open.apply(MapName.TIMED.text(), values),
+                open.apply(MapName.ORDERS.text(), ValueTexts.ORDER));
+    }
+
+    @Override
+    public Done call(Request request) {
+        return switch (request.map()) {
+            case KV -> kv.call(request);
+            case TIMED -> timed.call(request);
+            case ORDERS -> orders.call(request);
+        };
+    }
+
+    @Override
+    public boolean mayGoDirectly() {
+        return kv.mayGoDirectly();
+    }
+}

@@ -1,0 +1,61 @@
+package io.throughline.torture.clients;
+
+import io.throughline.torture.format.KeyTable;
+import io.throughline.torture.history.Action;
+import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.Request;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Replaces the names in each request with their keys, and the keys in each answer with their names. Thread-safe. */
+public record KeyedSeat(Seat seat, KeyTable keys) implements Seat {
+
+    @Override
+    public Optional<TortureClient> holder() {
+        return seat.holder().map(client -> new KeyedClient(client, keys));
+    }
+
+    @Override
+    public void close() {
+        seat.close();
+    }
+
+    private record KeyedClient(TortureClient client, KeyTable keys) implements TortureClient {
+
+        @Override
+        public int number() {
+            return client.number();
+        }
+
+        @Override
+        public ClientKind kind() {
+            return client.kind();
+        }
+
+        @Override
+        public Answer perform(Request request) {
+            Answer answer =
+                    client.perform(new Request(request.map(), request.call(), renamed(request.actions(), keys::key)));
+            return new Answer(
+                    renamed(answer.actions(), keys::name),
+                    answer.invoked(),
+                    answer.completed(),
+                    answer.outcome(),
+                    answer.direct(),
+                    answer.error());
+        }
+
+        private static Map<String, Action> renamed(Map<String, Action> actions, UnaryOperator<String> rename) {
+            Map<String, Action> renamed = new LinkedHashMap<>();
+            actions.forEach((key, action) -> renamed.put(rename.apply(key), action));
+            return renamed;
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+}

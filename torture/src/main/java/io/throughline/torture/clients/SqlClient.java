@@ -1,0 +1,135 @@
+package io.throughline.torture.clients;
+
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.torture.format.KeyTexts;
+import io.throughline.torture.format.ValueTexts;
+import io.throughline.torture.grid.OrdersTable;
+import io.throughline.torture.grid.OwnerConnections;
+import io.throughline.torture.grid.TortureGrid;
+import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
+import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Request;
+import io.throughline.torture.workload.KeyGroups;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Puts and removes with plain SQL, as docs/sql.md describes it. Only the triggers tell the members about these writes. */
+public final class SqlClient implements TortureClient {
+
+    /** The error of a remove that has found no row. */
+    public static final String NO_ROW = "REFUSED NO_ROW";
+
+    private static final String PUT_ENTRY = """
+            INSERT INTO kv.entries (key, partition, value, written_at) VALUES (?, ?, ?, clock_timestamp())
+            ON CONFLICT (key) DO UPDATE SET value = excluded.value, written_at = excluded.written_at""";
+    private static final String REMOVE_ENTRY =
+            "UPDATE kv.entries SET value = NULL, written_at = clock_timestamp() WHERE key = ? AND value IS NOT NULL";
+    private static final String PUT_ORDER = """
+            INSERT INTO shop.orders (id, note, amount, due)
+            SELECT ?, note, amount, due FROM json_populate_record(NULL::shop.orders, ?)
+            ON CONFLICT (id) DO UPDATE SET note = excluded.note, amount = excluded.amount""";
+    private static final String REMOVE_ORDER = "DELETE FROM shop.orders WHERE id = ?";
+
+    private record Write(String shard, String sql, List<Object> parameters) {}
+
+    private final int number;
+    private final GridConfig config;
+    private final OwnerConnections connections;
+    private final RunClock clock;
+    private final Map<Integer, String> shardsByPartition = new HashMap<>();
+
+    public SqlClient(int number, TortureGrid grid, RunClock clock) {
+        this.number = number;
+        this.config = grid.config();
+        this.connections = grid.owner();
+        this.clock = clock;
+        try (Connection connection = connections.primary(config.shards().get(0));
+                Statement statement = connection.createStatement();
+                ResultSet rows =
+                        statement.executeQuery("SELECT unnest(partitions), shard FROM throughline.shard_map")) {
+            while (rows.next()) {
+                shardsByPartition.put(rows.getInt(1), rows.getString(2));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("The SQL client cannot read the shard map: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public int number() {
+        return number;
+    }
+
+    @Override
+    public ClientKind kind() {
+        return ClientKind.SQL;
+    }
+
+    @Override
+    public Answer perform(Request request) {
+        Object key = KeyTexts.key(request.key());
+        Write write = request.map() == MapName.ORDERS ? ofOrder(key, request.action()) : ofEntry(key, request.action());
+        ShardConfig shard = config.shards().get(config.shardNames().indexOf(write.shard()));
+        long invoked = clock.now();
+        AnswerKind failure = AnswerKind.REFUSED;
+        try (Connection connection = connections.primary(shard);
+                PreparedStatement statement = connection.prepareStatement(write.sql())) {
+            for (int index = 0; index < write.parameters().size(); index++) {
+                statement.setObject(index + 1, write.parameters().get(index).toString(), Types.OTHER);
+            }
+            failure = AnswerKind.UNKNOWN;
+            if (statement.executeUpdate() == 0) {
+                // A statement that writes nothing waits for no standby, so a replaced primary may have answered it.
+                return answer(request, invoked, AnswerKind.REFUSED, NO_ROW);
+            }
+            // PostgreSQL only warns if a commit's wait for the standbys is cancelled.
+            return statement.getWarnings() == null
+                    ? answer(request, invoked, AnswerKind.OK, "")
+                    : answer(request, invoked, failure, "UNKNOWN SQL warning: " + statement.getWarnings());
+        } catch (SQLException e) {
+            return answer(request, invoked, failure, failure + " SQL " + e.getSQLState() + ": " + e.getMessage());
+        }
+    }
+
+    private Answer answer(Request request, long invoked, AnswerKind outcome, String error) {
+        return new Answer(request.actions(), invoked, clock.now(), outcome, true, error);
+    }
+
+    private static Write ofOrder(Object key, Action action) {
+        return action instanceof Action.Put put
+                ? new Write(OrdersTable.SHARD, PUT_ORDER, List.of(key, ValueTexts.ORDER.value(put.value())))
+                : new Write(OrdersTable.SHARD, REMOVE_ORDER, List.of(key));
+    }
+
+    private Write ofEntry(Object key, Action action) {
+        GridMapConfig map = config.map(MapName.KV.text()).orElseThrow();
+        int partition = KeyPartition.of(KeyType.of(map.keyFormat()), key, KeyGroups.PARTITIONS);
+        String shard = Objects.requireNonNull(shardsByPartition.get(partition));
+        if (action instanceof Action.Put put) {
+            // PostgreSQL reads the same ASCII text as text or as bytea.
+            Object value = map.valueFormat() == ValueFormat.JSON ? ValueTexts.JSON.value(put.value()) : put.value();
+            return new Write(shard, PUT_ENTRY, List.of(key, partition, value));
+        }
+        return new Write(shard, REMOVE_ENTRY, List.of(key));
+    }
+
+    @Override
+    public void close() {
+        // Each write closes its own connection.
+    }
+}

@@ -1,0 +1,10 @@
+package io.throughline.torture.history;
+
+/** The three answers that a client can get. */
+public enum AnswerKind {
+    OK,
+    /** Nothing was stored, and nothing will be. */
+    REFUSED,
+    /** It may take effect at any time, once, or never. */
+    UNKNOWN
+}

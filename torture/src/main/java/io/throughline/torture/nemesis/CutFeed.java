@@ -1,0 +1,59 @@
+package io.throughline.torture.nemesis;
+
+import io.throughline.cli.shards.NodeConnections;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Ends the connections through which members read a shard's change feed, and each new one as soon as it appears. */
+final class CutFeed implements FaultInjector {
+
+    private static final String TERMINATE =
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'throughline feed'";
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final int ANSWER_SECONDS = 2;
+
+    private final GridConfig config;
+    private @Nullable Thread cutter;
+
+    CutFeed(GridConfig config) {
+        this.config = config;
+    }
+
+    @Override
+    public String begin(int target) {
+        ShardConfig shard = config.shards().get(target % config.shards().size());
+        Thread thread = new Thread(() -> cut(shard), "cut-feed");
+        thread.start();
+        cutter = thread;
+        return shard.name();
+    }
+
+    private void cut(ShardConfig shard) {
+        while (!Thread.currentThread().isInterrupted()) {
+            // The members' own role may end their sessions.
+            try (Connection connection = NodeConnections.of(config).primary(shard, ANSWER_SECONDS);
+                    Statement statement = connection.createStatement()) {
+                while (!Thread.currentThread().isInterrupted()) {
+                    statement.execute(TERMINATE);
+                    LockSupport.parkNanos(PAUSE_NANOS);
+                }
+            } catch (SQLException e) {
+                LockSupport.parkNanos(10 * PAUSE_NANOS); // another fault has struck the primary
+            }
+        }
+    }
+
+    @Override
+    public void heal() {
+        if (cutter != null) {
+            cutter.interrupt();
+            cutter = null;
+        }
+    }
+}

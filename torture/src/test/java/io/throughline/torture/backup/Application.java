@@ -1,0 +1,74 @@
+package io.throughline.torture.backup;
+
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.client.config.YamlClientConfigBuilder;
+import com.hazelcast.core.HazelcastInstance;
+import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientMap;
+import io.throughline.mapstore.ThroughlineException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+
+/** A resilient client that puts new keys without a break, also while the shard is restored, and notes what was acknowledged. */
+final class Application implements AutoCloseable {
+
+    record Put(String key, Instant sent, Instant acknowledged) {}
+
+    private final HazelcastInstance hazelcast;
+    private final ResilientGrid grid;
+    private final List<Put> acknowledged = new CopyOnWriteArrayList<>();
+    private final Thread writer = new Thread(this::write, "application");
+    private volatile boolean closed;
+
+    Application(Site site) throws IOException {
+        ClientConfig config = new YamlClientConfigBuilder("../config/hazelcast-client.yaml").build();
+        config.getNetworkConfig().setAddresses(site.members());
+        hazelcast = HazelcastClient.newHazelcastClient(config);
+        grid = ResilientGrid.open(hazelcast, site.folder().resolve(Path.of("grid", "throughline.yaml")));
+        writer.start();
+    }
+
+    ResilientMap<String> kv() {
+        return grid.map("kv");
+    }
+
+    private void write() {
+        for (int number = 0; !closed; number++) {
+            String key = "load:" + number;
+            Instant sent = Instant.now();
+            try {
+                kv().put(key, "v");
+                acknowledged.add(new Put(key, sent, Instant.now()));
+            } catch (ThroughlineException e) {
+                System.out.println(e.getMessage());
+            }
+            LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+        }
+    }
+
+    /** Returns when it has written for more than a second from now on. */
+    void awaitMorePuts() {
+        int before = acknowledged.size();
+        await().atMost(Duration.ofMinutes(2)).until(() -> acknowledged.size() > before + 110);
+    }
+
+    List<Put> acknowledged() {
+        return List.copyOf(acknowledged);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        await().atMost(Duration.ofMinutes(1)).until(() -> !writer.isAlive());
+        grid.close();
+        hazelcast.shutdown();
+    }
+}

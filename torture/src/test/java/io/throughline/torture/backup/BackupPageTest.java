@@ -1,0 +1,130 @@
+package io.throughline.torture.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.throughline.localpostgres.handmade.HandMadeServer;
+import io.throughline.torture.backup.Application.Put;
+import io.throughline.torture.docs.Page;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Follows docs/backup.md with the page's own commands, while an application keeps writing. */
+@Tag("faults")
+class BackupPageTest {
+
+    private static final DateTimeFormatter TARGET =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
+
+    private static final String WAITING_COMMIT =
+            "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep')";
+
+    private static final String PRICE = "paid \"in full\"\n12 €";
+
+    @Test
+    void the_page_brings_back_what_a_mistake_destroyed() throws IOException {
+        Page page = new Page(Path.of("../docs/backup.md"));
+        List<String> restore = page.blocksOf("Restore a shard");
+        try (Site site = new Site()) {
+            site.makeServers();
+            // Standbys and members are first started the same way as after a restore.
+            site.run(List.of(
+                    with("pg_basebackup", restore),
+                    with("grid-member init", restore),
+                    with("member_service start", restore)));
+            site.onOperatorsMachine("until grid status --config \"$GRID\"; do sleep 1; done");
+            try (Application application = new Application(site)) {
+                site.run(page.blocksOf("Set up archiving"));
+                application.awaitMorePuts();
+                site.run(page.blocksOf("Take a backup"));
+                assertOnePrimaryWithItsQuorum(site);
+
+                application.kv().put("order:17", PRICE);
+                application.kv().put("customer:4", "before");
+                application.awaitMorePuts();
+                Instant target = Instant.now();
+                site.target(TARGET.format(target));
+                application.kv().remove("order:17");
+                application.kv().put("customer:4", "after");
+
+                site.run(page.blocksOf("Fetch some rows"));
+                assertThat(application.kv().get("order:17").value()).isEqualTo(PRICE);
+                assertThat(application.kv().get("customer:4").value()).isEqualTo("after");
+                assertThat(site.on(site.primary(), "find \"$REPOSITORY/archive\" -name '*.history*'"))
+                        .as("timelines that the copy has archived")
+                        .isEmpty();
+
+                application.kv().put("order:17", "a second mistake");
+                int promotion = restore.indexOf(with("pg_promote", restore));
+                int standbys = restore.indexOf(with("pg_basebackup", restore));
+                site.run(restore.subList(0, promotion));
+                Instant down = Instant.now();
+                site.run(restore.subList(promotion, standbys));
+                await("the application's write waits for a standby")
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> site.query(site.primary(), WAITING_COMMIT).equals("t"));
+                assertThat(keys(application, put -> put.acknowledged().isAfter(down)))
+                        .as("puts that were acknowledged without a standby")
+                        .isEmpty();
+                assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(*) FROM throughline.writer"))
+                        .isEqualTo("t|3");
+                assertThat(site.run(restore.subList(standbys, restore.size()))).contains(PRICE, "all agree");
+
+                assertOnePrimaryWithItsQuorum(site);
+                assertThat(application.kv().get("customer:4").value()).isEqualTo("before");
+                application.awaitMorePuts();
+                assertOnlyLaterWritesAreUndone(site, application, target, down);
+                site.run(page.blocksOf("Take a backup"));
+            }
+            site.run(page.blocksOf("Export a map"));
+        }
+        assertThat(page.unread()).containsExactly("Names on this page", "Other set-ups");
+    }
+
+    private static String with(String command, List<String> blocks) {
+        return blocks.stream()
+                .filter(block -> block.contains(command))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertOnePrimaryWithItsQuorum(Site site) throws IOException {
+        String role = """
+                SELECT pg_is_in_recovery(), current_setting('synchronous_standby_names') LIKE 'ANY 1 %',
+                       (SELECT count(*) FROM pg_file_settings WHERE name ~ '^(recovery_target|restore_command)')""";
+        assertThat(site.query(site.primary(), role)).isEqualTo("f|t|0");
+        for (HandMadeServer standby : site.standbys()) {
+            assertThat(site.query(standby, role)).isEqualTo("t|t|0");
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(site.query(site.primary(), """
+                        SELECT count(DISTINCT application_name)
+                        FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid
+                        WHERE state = 'streaming' AND sync_state = 'quorum'""")).isEqualTo("2"));
+    }
+
+    private static void assertOnlyLaterWritesAreUndone(Site site, Application application, Instant target, Instant down)
+            throws IOException {
+        List<String> before = keys(application, put -> put.acknowledged().isBefore(target));
+        List<String> undone = keys(
+                application,
+                put -> put.sent().isAfter(target) && put.acknowledged().isBefore(down));
+        List<String> since = keys(application, put -> put.acknowledged().isAfter(down));
+        List<String> rows = site.query(site.primary(), "SELECT string_agg(key, ' ') FROM kv.entries WHERE value = 'v'")
+                .transform(keys -> List.of(keys.split(" ")));
+        assertThat(List.of(before, undone, since)).noneMatch(List::isEmpty);
+        assertThat(rows).containsAll(before).containsAll(since).doesNotContainAnyElementsOf(undone);
+    }
+
+    private static List<String> keys(Application application, Predicate<Put> which) {
+        return application.acknowledged().stream().filter(which).map(Put::key).toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** A model of the lease that keeps an entry in memory beyond its time to live. docs/model.md says what is modelled. */
+@NullMarked
+package io.throughline.torture.model.lease;
+
+import org.jspecify.annotations.NullMarked;
