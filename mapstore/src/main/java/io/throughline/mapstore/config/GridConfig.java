@@ -61,7 +61,7 @@ public record GridConfig(
         allowedPackages = List.copyOf(allowedPackages);
     }
 
-    /** Without patterns. Programs written against d0faf1b call this constructor. */
+    /** Without patterns. */
     public GridConfig(
             Path file,
             String grid,
