@@ -30,16 +30,18 @@ final class ChangeFeeds implements AutoCloseable {
     private static final Duration UNTIL_OTHERS_LEASE = Duration.ofSeconds(3);
 
     private final HeldEntries entries;
+    private final GridConfig config;
     private final Routes routes;
     private final Map<String, ChangeFeed> feeds = new LinkedHashMap<>();
 
-    ChangeFeeds(MemberInternals member, Routes routes) {
+    ChangeFeeds(MemberInternals member, GridConfig config, Routes routes) {
+        this.config = config;
         this.entries = new HeldEntries(member);
         this.routes = routes;
     }
 
     /** Must be called for each shard before any other method. */
-    void watch(GridConfig config, ShardPool pool, DataSource primary, FeedMember member, MeterRegistry meters) {
+    void watch(ShardPool pool, DataSource primary, FeedMember member, MeterRegistry meters) {
         Map<Table, List<Integer>> partitions = new LinkedHashMap<>();
         for (GridMapConfig map : config.tables()) {
             if (map.isWatched() && map.isOn(pool.shard())) {
@@ -98,6 +100,16 @@ final class ChangeFeeds implements AutoCloseable {
     /** Says that a partition is about to become this member's. */
     void gains(int partition) {
         feeds.values().forEach(feed -> feed.tables().values().forEach(leases -> leases.doubt(partition)));
+    }
+
+    /**
+     * Drops what a partition has brought with it. The previous owner may have evicted an entry after it had sent the copy, or its eviction
+     * may not have reached the backup. The copy would then be older than what a client has already read. Only the partition's thread may call this.
+     */
+    void dropCopies(int partition) {
+        entries.mapsIn(partition).stream()
+                .filter(map -> config.map(map).filter(GridMapConfig::isWatched).isPresent())
+                .forEach(map -> entries.forgetNow(map, partition));
     }
 
     /** A lease begins by dropping the partition's entries, so an initial load has to wait for this. */

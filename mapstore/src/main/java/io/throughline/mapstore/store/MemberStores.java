@@ -165,7 +165,7 @@ public final class MemberStores implements AutoCloseable {
         }
         this.routes = new Routes(shardMap, config.shardsOfUserTables());
         this.mapLanes = mapLanes();
-        this.feeds = new ChangeFeeds(member, routes);
+        this.feeds = new ChangeFeeds(member, config, routes);
         for (ShardConfig shard : config.shards()) {
             ShardPool pool = pools.get(config.shards().indexOf(shard));
             FeedMember ofFeed = new MemberOfFeed(
@@ -175,7 +175,7 @@ public final class MemberStores implements AutoCloseable {
                     Objects.requireNonNull(writers.get(shard.name())),
                     Objects.requireNonNull(lanes.get(shard.name())),
                     this::wire);
-            feeds.watch(config, pool, Objects.requireNonNull(primaries.get(shard)), ofFeed, meters);
+            feeds.watch(pool, Objects.requireNonNull(primaries.get(shard)), ofFeed, meters);
         }
         this.heap = new HeapGuard(
                 member,
@@ -228,7 +228,8 @@ public final class MemberStores implements AutoCloseable {
                         .map(shard -> Objects.requireNonNull(writers.get(shard)))
                         .toList(),
                 migrationRetries,
-                feeds::gains);
+                feeds::gains,
+                feeds::dropCopies);
         OrderedLeave leave = OrderedLeave.watch(member);
         pools.forEach(pool -> keepers.add(new WriterKeeper(
                 pool, Objects.requireNonNull(writers.get(pool.shard())), member::isJoined, leave::begun)));

@@ -54,6 +54,7 @@ class ChangeFeedTest {
 
     private static final String MAPS = "  words: {value-format: text, " + KEPT + "}\n"
             + "  brief: {value-format: text, outside-writes: seen-at-once, keep-for: 6s}\n"
+            + "  watched: {value-format: text, outside-writes: seen-at-once}\n"
             + "  'carts-*': {key-format: any, value-format: text, schema: carts, " + KEPT + "}\n"
             + Stream.of("parents", "children", "parts", "emptied", "switched", "hidden")
                     .map(table -> Shop.map(table, KEPT))
@@ -322,5 +323,27 @@ class ChangeFeedTest {
         grid.awaitSafe();
 
         keys.forEach(key -> awaitValue(words, key, "new"));
+    }
+
+    /** The entry's own time to live keeps its copy alive, and the lock keeps a new lease from dropping it. */
+    @Test
+    void a_new_owner_does_not_serve_a_copy_that_has_missed_its_eviction() throws SQLException {
+        IMap<String, String> watched = member.getMap("watched");
+        HazelcastInstance owner = grid.join();
+        grid.awaitSafe();
+        String key = grid.keyOn(owner, Shop.SHARD);
+
+        try (Connection blocker = shop.begin("LOCK throughline.change")) {
+            await().atMost(PATIENCE).until(() -> {
+                watched.set(key, "old", 1, TimeUnit.HOURS);
+                return endOf(watched, key) > 0;
+            });
+            shop.execute(ChangeNotes.OF_MEMBER + "; UPDATE watched.entries SET value = 'new'");
+            grid.shutDown(owner);
+            grid.awaitSafe();
+
+            assertThat(watched.get(key)).isEqualTo("new");
+            blocker.rollback();
+        }
     }
 }

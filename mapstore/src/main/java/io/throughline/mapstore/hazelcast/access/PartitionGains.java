@@ -34,26 +34,36 @@ public final class PartitionGains implements MigrationAwareService {
     private final IntFunction<List<ShardWriter>> writersOfPartition;
     private final MigrationRetries migrationRetries;
     private final IntConsumer beforeGain;
+    private final IntConsumer beforeServing;
 
     private PartitionGains(
             MemberInternals member,
             IntFunction<List<ShardWriter>> writersOfPartition,
             MigrationRetries migrationRetries,
-            IntConsumer beforeGain) {
+            IntConsumer beforeGain,
+            IntConsumer beforeServing) {
         this.partitions = member.engine().getNode().partitionService;
         this.self = () -> member.engine().getLocalMember().getUuid();
         this.writersOfPartition = writersOfPartition;
         this.migrationRetries = migrationRetries;
         this.beforeGain = beforeGain;
+        this.beforeServing = beforeServing;
     }
 
-    /** Must be called before the member joins, so that it gains no partition unnoticed. */
+    /**
+     * Must be called before the member joins, so that it gains no partition unnoticed.
+     *
+     * @param beforeServing runs on the partition's thread, when the entries have arrived and no operation has seen them yet
+     */
     public static void watch(
             MemberInternals member,
             IntFunction<List<ShardWriter>> writersOfPartition,
             MigrationRetries migrationRetries,
-            IntConsumer beforeGain) {
-        member.register(SERVICE_NAME, new PartitionGains(member, writersOfPartition, migrationRetries, beforeGain));
+            IntConsumer beforeGain,
+            IntConsumer beforeServing) {
+        member.register(
+                SERVICE_NAME,
+                new PartitionGains(member, writersOfPartition, migrationRetries, beforeGain, beforeServing));
     }
 
     @Override
@@ -102,6 +112,7 @@ public final class PartitionGains implements MigrationAwareService {
     public void commitMigration(PartitionMigrationEvent event) {
         if (becomesOwner(event)) {
             migrationRetries.expect(event.getPartitionId());
+            beforeServing.accept(event.getPartitionId());
         }
     }
 

@@ -2,8 +2,10 @@ package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.recordstore.Storage;
+import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.MutatingOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,20 @@ final class ForgetOperation extends MapOperation implements MutatingOperation {
 
     List<Data> keys() {
         return keys;
+    }
+
+    /** Evicts on the calling thread, which must be the partition's. It passes the queue, and works while the partition is migrating. */
+    void runNow(NodeEngine engine, int partition) {
+        setNodeEngine(engine)
+                .setPartitionId(partition)
+                .setCallerUuid(engine.getLocalMember().getUuid());
+        try {
+            beforeRun();
+            run();
+            afterRun();
+        } catch (Exception failure) {
+            throw ExceptionUtil.rethrow(failure);
+        }
     }
 
     @Override

@@ -58,6 +58,11 @@ public final class HeldEntries {
                 partition);
     }
 
+    /** Drops a map's entries from a partition at once. Only the partition's thread may call this. */
+    public void forgetNow(String map, int partition) {
+        new ForgetOperation(map, null).runNow(engine, partition);
+    }
+
     /** As {@link Keeping.Entry#storeBegins}. */
     public void storeBegins(String map, int partition, Object key) {
         RecordStore<?> store = maps().getExistingRecordStore(partition, map);
