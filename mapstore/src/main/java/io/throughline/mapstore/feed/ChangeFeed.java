@@ -32,7 +32,9 @@ public final class ChangeFeed implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(ChangeFeed.class);
 
-    private static final Duration BETWEEN_POLLS = Duration.ofMillis(20);
+    /** A change waits half of this on average. Waking the member and the server is most of what an idle feed costs. */
+    private static final Duration BETWEEN_POLLS = Duration.ofMillis(40);
+
     private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
     private static final long BETWEEN_LOOKS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -142,6 +144,8 @@ public final class ChangeFeed implements AutoCloseable {
         while (reader.isStarted() && System.nanoTime() - heardNanos < LONGEST_SILENCE_NANOS && pause(BETWEEN_POLLS)) {
             if (System.nanoTime() - lookedNanos > BETWEEN_LOOKS_NANOS) {
                 look(reader.connection());
+            } else if (!reader.mayHaveChanges()) {
+                continue;
             }
             long sentMillis = System.currentTimeMillis();
             ChangeReader.Poll poll = reader.poll(member.uuid());

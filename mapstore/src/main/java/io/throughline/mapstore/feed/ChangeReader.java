@@ -51,6 +51,8 @@ final class ChangeReader implements AutoCloseable {
             SELECT pg_try_advisory_xact_lock(%s) AND NOT EXISTS (SELECT FROM pg_prepared_xacts WHERE database = current_database()
                 AND prepared < (SELECT backend_start FROM pg_stat_activity WHERE pid = pg_backend_pid()))""".formatted(ChangeNotes.LOCK);
 
+    private static final String SNAPSHOT = "SELECT pg_current_snapshot()::text";
+
     private static final int MOST_CHANGES = 2 * ChangeNotes.MOST_KEYS;
 
     private static final String POLL = """
@@ -115,7 +117,7 @@ final class ChangeReader implements AutoCloseable {
         if (!one(NOBODY_SKIPS).equals("t")) {
             return false;
         }
-        cursor = new Cursor(one("SELECT pg_current_snapshot()::text"), readAt, sent);
+        cursor = new Cursor(one(SNAPSHOT), readAt, sent);
         return true;
     }
 
@@ -125,11 +127,16 @@ final class ChangeReader implements AutoCloseable {
     }
 
     private String one(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
+        try (PreparedStatement statement = connection.prepareStatement(sql);
+                ResultSet row = statement.executeQuery()) {
             row.next();
             return row.getString(1);
         }
+    }
+
+    /** Tells whether any writing transaction of the server has ended since the last poll. This costs a third of a poll. */
+    boolean mayHaveChanges() throws SQLException {
+        return !one(SNAPSHOT).equals(Objects.requireNonNull(cursor).snapshot());
     }
 
     /** After a gap that is too long, the reader has to be {@linkplain #start started} again. */

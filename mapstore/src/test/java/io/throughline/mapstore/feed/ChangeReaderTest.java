@@ -75,6 +75,7 @@ class ChangeReaderTest {
 
             // The members' role stands for a writer that cannot insert notes itself.
             shop.execute("SET ROLE throughline; BEGIN ISOLATION LEVEL SERIALIZABLE; " + update + "; COMMIT");
+            assertThat(reader.mayHaveChanges()).isTrue();
             assertThat(reader.poll(MEMBER).changes())
                     .containsExactly(new ChangeReader.Change("\"shop\".\"items\"", null, "1"));
             assertThat(reader.poll(MEMBER).changes()).isEmpty();
