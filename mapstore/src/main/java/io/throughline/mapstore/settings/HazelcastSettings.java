@@ -57,9 +57,12 @@ public final class HazelcastSettings {
             UndeclaredMapSettings.refuse(hazelcast);
         }
         PatternSettings.install(hazelcast, grid);
-        StoredMap.allOf(hazelcast, grid).stream()
-                .filter(map -> map.declaration().isSerialized())
-                .forEach(map -> MapSettings.keepSerialized(map.settings()));
+        for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
+            MapSettings.skipJsonMetadata(map.settings());
+            if (map.declaration().isSerialized()) {
+                MapSettings.keepSerialized(map.settings());
+            }
+        }
         if (!hazelcast.getExecutorConfigs().containsKey(STORE_POOL)) {
             hazelcast.addExecutorConfig(new ExecutorConfig(STORE_POOL, grid.partitions()));
         }

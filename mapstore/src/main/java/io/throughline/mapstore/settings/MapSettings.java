@@ -4,6 +4,7 @@ import com.hazelcast.config.CacheDeserializedValues;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
+import com.hazelcast.config.MetadataPolicy;
 import io.throughline.mapstore.config.GridMapConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,6 +142,14 @@ final class MapSettings {
         if (map.getCacheDeserializedValues() == CacheDeserializedValues.INDEX_ONLY) {
             map.setCacheDeserializedValues(CacheDeserializedValues.NEVER);
         }
+    }
+
+    /**
+     * By default, the owner and each backup parse every JSON value and keep a tree of its fields, to speed up queries in memory. That tree
+     * can be larger than the value, and no limit of the heap counts it ({@code JsonMetadataMutationObserver}).
+     */
+    static void skipJsonMetadata(MapConfig map) {
+        map.setMetadataPolicy(MetadataPolicy.OFF);
     }
 
     private void refuse(String key, Object value, String expected, String why) {

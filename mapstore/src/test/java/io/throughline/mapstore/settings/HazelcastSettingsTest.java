@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ExecutorConfig;
+import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
+import com.hazelcast.config.MetadataPolicy;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
@@ -22,6 +24,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.OnDegraded;
+import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
@@ -249,5 +252,37 @@ class HazelcastSettingsTest {
                                 kv(config), GRID.maps().get(0), GRID.fallback().overlay())
                         .questionable())
                 .hasSize(2);
+    }
+
+    @Test
+    void members_keep_no_json_metadata_because_the_heap_limits_cannot_count_it() {
+        assertThat(kv(completed()).getMetadataPolicy()).isEqualTo(MetadataPolicy.OFF);
+    }
+
+    @Test
+    void a_map_with_keep_for_refuses_max_idle_and_objects_in_memory() {
+        GridMapConfig plain = GRID.maps().get(0);
+        GridMapConfig kept = new GridMapConfig(
+                "kv",
+                plain.valueFormat(),
+                plain.schema(),
+                plain.maxValueBytes(),
+                plain.readFrom(),
+                plain.refreshAhead(),
+                plain.initialLoad(),
+                plain.keyFormat(),
+                null,
+                plain.wholeMapCalls(),
+                plain.entryTtl(),
+                null,
+                OutsideWrites.SEEN_AT_ONCE,
+                Duration.ofHours(1));
+        MapConfig map = kv(completed()).setMaxIdleSeconds(3).setInMemoryFormat(InMemoryFormat.OBJECT);
+
+        assertThat(MapSettings.judge(map, plain, GRID.fallback().overlay()).unsafe())
+                .isEmpty();
+        assertThat(MapSettings.judge(map, kept, GRID.fallback().overlay()).unsafe())
+                .anyMatch(reason -> reason.contains("max-idle-seconds"))
+                .anyMatch(reason -> reason.contains("in-memory-format"));
     }
 }
