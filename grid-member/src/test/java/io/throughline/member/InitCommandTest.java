@@ -103,7 +103,7 @@ class InitCommandTest {
     }
 
     @Test
-    void a_table_of_the_users_gets_a_map_and_its_rights() {
+    void a_table_of_the_users_gets_a_map_its_rights_and_its_triggers() throws IOException {
         for (Shard shard : grid.shards().shards()) {
             grid.sql(shard.name()).update("CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
         }
@@ -120,6 +120,25 @@ class InitCommandTest {
         InitRun other = init(servers, "--table", "orders");
         assertThat(other.remarks()).contains("has no map with table: orders");
         assertThat(other.status()).isEqualTo(ExitCode.CONFIG.status());
+
+        Path file = folder.resolve("throughline.yaml");
+        Files.writeString(
+                file,
+                Files.readString(file).replace("shard: shard-1}", "shard: shard-1, outside-writes: seen-at-once}"));
+        String triggers = "SELECT count(*) FROM pg_trigger WHERE tgrelid = 'customers'::regclass";
+        assertThat(init(servers, "--apply", "--password-file", superuser()).status())
+                .isZero();
+        assertThat(migrate()).isZero();
+        assertThat(grid.sql("shard-1", DATABASE).one(triggers)).isEqualTo(3L);
+
+        assertThat(migrate("--remove-triggers")).isZero();
+        assertThat(grid.sql("shard-1", DATABASE).one(triggers)).isEqualTo(0L);
+    }
+
+    private int migrate(String... options) {
+        return MemberCommand.commandLine()
+                .execute(Stream.concat(Stream.of("migrate", "--config", folder.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     /** As PostgreSQL's packages start them. */

@@ -18,12 +18,14 @@ final class FeedTriggers {
 
     private static final String BODY_QUOTE = "$throughline$";
 
+    /** The role may not exist yet. */
     private static final String MISSING_GRANTS = """
-            SELECT format('GRANT USAGE ON SCHEMA %s TO %I', relnamespace::regnamespace, current_user)
-            FROM pg_class WHERE oid = ?::oid AND NOT has_schema_privilege(relnamespace, 'USAGE')
-            UNION ALL SELECT format('GRANT TRIGGER ON %s TO %I', relation, current_user)
-            FROM (SELECT ?::oid::regclass UNION SELECT relid FROM pg_partition_tree(?::oid)) AS part (relation)
-            WHERE NOT has_table_privilege(relation, 'TRIGGER')""";
+            WITH given (name, role, watched) AS (VALUES (?, to_regrole(quote_ident(?))::oid, ?::oid::regclass))
+            SELECT format('GRANT USAGE ON SCHEMA %s TO %I', relnamespace::regnamespace, name) FROM given, pg_class
+            WHERE oid = watched AND has_schema_privilege(role, relnamespace, 'USAGE') IS NOT TRUE
+            UNION ALL SELECT format('GRANT TRIGGER ON %s TO %I', relation, name)
+            FROM given, LATERAL (SELECT watched UNION SELECT relid FROM pg_partition_tree(watched)) AS part (relation)
+            WHERE has_table_privilege(role, relation, 'TRIGGER') IS NOT TRUE""";
 
     private final GridConfig config;
     private final String shard;
@@ -69,16 +71,21 @@ final class FeedTriggers {
         if ((map.table() + ChangeNotes.keyColumn(map)).contains(BODY_QUOTE)) {
             return List.of("outside-writes: seen-at-once does not support a name that contains " + BODY_QUOTE);
         }
-        String oid = Long.toString(
-                UserTableCatalog.read(owner, TableName.parse(map.table()).orElseThrow())
-                        .orElseThrow()
-                        .relation()
-                        .oid());
-        List<String> grants = Queries.column(owner, MISSING_GRANTS, oid, oid, oid);
+        List<String> grants = missingGrants(owner, map, owner.getMetaData().getUserName());
         return grants.isEmpty()
                 ? List.of()
                 : List.of("outside-writes: seen-at-once needs triggers on your table. Run as its owner: "
                         + String.join("; ", grants) + ";");
+    }
+
+    /** Returns the statements that let a role create the triggers on a user's table, which must have been looked up. */
+    static List<String> missingGrants(Connection connection, GridMapConfig map, String role) throws SQLException {
+        long oid = UserTableCatalog.read(
+                        connection, TableName.parse(map.table()).orElseThrow())
+                .orElseThrow()
+                .relation()
+                .oid();
+        return Queries.column(connection, MISSING_GRANTS, role, role, Long.toString(oid));
     }
 
     private static String triggersOf(GridMapConfig map) {

@@ -40,6 +40,7 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
      * @param computed whether PostgreSQL refuses a value for the column
      * @param unique whether an index keeps this column alone unique at all times
      * @param primary whether the column is part of the primary key
+     * @param computesDefault whether the column has a default that is not a constant
      */
     record Attribute(
             String name,
@@ -53,7 +54,7 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             boolean deterministic,
             boolean unique,
             boolean primary,
-            boolean hasDefault) {}
+            boolean computesDefault) {}
 
     private static final String RELATION = """
             SELECT class.oid, nspname, relname, relkind, relpersistence <> 'p', relrowsecurity,
@@ -86,7 +87,8 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
                     AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum),
                 EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
-                atthasdef AND attgenerated = ''
+                attgenerated = '' AND EXISTS (SELECT FROM pg_attrdef WHERE adrelid = attrelid AND adnum = attnum
+                    AND NOT starts_with(adbin::text, '{CONST '))
             FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
             ORDER BY attnum, depth DESC""".formatted(SEQUENCES);
 

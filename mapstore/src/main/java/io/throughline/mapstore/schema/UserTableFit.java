@@ -67,7 +67,7 @@ final class UserTableFit {
     /** Returns the columns whose defaults, such as {@code now()}, may depend on the session's time zone. */
     List<String> localTimes() {
         return attributes.stream()
-                .filter(attribute -> attribute.hasDefault()
+                .filter(attribute -> attribute.computesDefault()
                         && !settings.readOnly()
                         && Set.of(Kind.DATE, Kind.TIME, Kind.TIMESTAMP).contains(attribute.kind()))
                 .map(Attribute::name)

@@ -3,17 +3,20 @@ package io.throughline.mapstore.schema;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.MigrationConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
-/** Gives the members' role its rights on the users' tables of one shard. Nothing else about those tables is changed. */
+/** Gives the grid's roles their rights on the users' tables of one shard. Nothing else about those tables is changed. */
 final class UserTableGrants {
 
     private final GridConfig config;
     private final AdministratorSessions servers;
-    private final List<String> statements = new ArrayList<>();
+    private final Set<String> statements = new LinkedHashSet<>();
 
     /** @throws StartRefusedException if a table does not fit its map */
     UserTableGrants(GridConfig config, AdministratorSessions servers) {
@@ -28,7 +31,16 @@ final class UserTableGrants {
             throw new StartRefusedException(
                     "Nothing was changed on " + servers.shard().name() + ":\n  " + String.join("\n  ", found.faults()));
         }
-        found.grants().values().stream().flatMap(List::stream).distinct().forEach(statements::add);
+        found.grants().values().stream().flatMap(List::stream).forEach(statements::add);
+        MigrationConfig migration = config.migration();
+        String owner = migration == null
+                ? MigrationConfig.OWNER
+                : migration.credentials().user();
+        for (GridMapConfig map : found.maps().values()) {
+            if (map.isWatched()) {
+                statements.addAll(inDatabase(connection -> FeedTriggers.missingGrants(connection, map, owner)));
+            }
+        }
     }
 
     List<String> plan() {
