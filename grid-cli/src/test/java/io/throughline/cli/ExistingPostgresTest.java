@@ -184,6 +184,12 @@ class ExistingPostgresTest {
                 .contains(row);
         grid("export", "customers", export.toString()).expect(ExitCode.DONE);
         assertThat(Files.readAllLines(export)).hasSize(10_001).anyMatch(line -> line.contains(row));
+
+        String rows = "SELECT md5(string_agg(customers::text, ',' ORDER BY id)) FROM customers";
+        String exported = server.one("shop", rows);
+        server.one("shop", "WITH gone AS (DELETE FROM customers RETURNING id) SELECT count(*) FROM gone");
+        grid("import", "customers", export.toString()).expect(ExitCode.DONE);
+        assertThat(server.one("shop", rows)).isEqualTo(exported);
     }
 
     private void aViolationIsABadLine() throws IOException {
