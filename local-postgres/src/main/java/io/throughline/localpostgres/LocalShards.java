@@ -185,6 +185,16 @@ public final class LocalShards implements AutoCloseable {
         live(shard.name()).promote();
     }
 
+    /**
+     * Takes a base backup of the primary, kills it, and recovers the backup in its place to the end of the WAL. The shard then has a new
+     * timeline, empty unlogged tables and every acknowledged write.
+     *
+     * @throws LocalPostgresException with {@code NOT_SAFE} if a node fails or is being cloned meanwhile
+     */
+    public void restore(Shard shard) {
+        live(shard.name()).restore();
+    }
+
     /** Throws a standby's data away and makes it anew as a copy of its primary, while that one is written to. */
     public void reclone(Node node) {
         live(node.shard()).reclone(live(node));

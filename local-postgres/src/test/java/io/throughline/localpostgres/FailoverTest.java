@@ -64,6 +64,34 @@ class FailoverTest {
     }
 
     @Test
+    void a_restored_primary_has_a_new_timeline_and_every_acknowledged_row(LocalShards shards) throws SQLException {
+        Rows rows = new Rows(shards, SHARD, "restored");
+        Node primary = shards.shard(SHARD).primary();
+        try (Connection connection = shards.connect(primary)) {
+            Sql.run(connection, "CREATE UNLOGGED TABLE notes AS SELECT 1 AS note");
+        }
+        String timeline = "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)";
+        String oldTimeline = Sql.one(shards, primary, timeline);
+        Set<Long> acknowledged;
+        try (Writers writers = new Writers(rows, 2)) {
+            await().atMost(LONG).until(() -> writers.count() > 10);
+            shards.restore(shards.shard(SHARD));
+            int before = writers.count();
+            await().atMost(LONG).until(() -> writers.count() > before + 10);
+            acknowledged = writers.acknowledged();
+        }
+        assertThat(Sql.one(shards, primary, timeline)).isGreaterThan(oldTimeline);
+        assertThat(Sql.one(shards, primary, "SELECT count(*) FROM notes")).isEqualTo("0");
+        awaitComplete(shards);
+        for (Node node : shards.shard(SHARD).nodes()) {
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(rows.missing(node, acknowledged))
+                            .as(node.id())
+                            .isEmpty());
+        }
+    }
+
+    @Test
     void the_standby_that_alone_has_the_last_rows_is_promoted(LocalShards shards) throws SQLException {
         Rows rows = new Rows(shards, SHARD, "last_rows");
         Node old = shards.shard(SHARD).primary();

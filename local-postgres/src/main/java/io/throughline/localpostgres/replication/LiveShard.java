@@ -134,6 +134,11 @@ public final class LiveShard {
         withRole(Role.STALE).forEach(this::repair);
     }
 
+    /** Replaces the primary's data with a base backup that is recovered to the end of the WAL. */
+    public synchronized void restore() {
+        new Restore(site, this).run();
+    }
+
     public void reclone(LiveNode node) {
         resting.remove(node.name());
         node.cloning().lock();

@@ -83,6 +83,11 @@ final class Statements {
         }
     }
 
+    /** Keeps the WAL from now on, until this session ends. */
+    static void keepWalForSession(Connection connection) throws SQLException {
+        run(connection, "SELECT pg_create_physical_replication_slot('restore', true, true)");
+    }
+
     /** A slot that keeps nothing from before. */
     static void renewSlot(Connection connection, String slot) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(DROP_SLOT)) {
