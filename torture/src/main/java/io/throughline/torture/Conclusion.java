@@ -25,7 +25,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                         plan.formats().valueFormat(),
                         evidence.operations(),
                         evidence.faults(),
-                        Judgement.of(evidence)),
+                        Judgement.of(evidence, plan.keepFor())),
                 evidence,
                 plan.folder().path());
     }

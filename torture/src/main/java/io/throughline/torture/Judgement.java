@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /** Hands to the checker what was seen, and what was going on meanwhile. Pure. */
 final class Judgement {
 
-    /** The TTL, and a second as expiry is kept in whole seconds, and half of one for the sweep that comes each second. */
+    /** The bound of a run without {@code --keep-for}, which has a margin. */
     private static final long STALENESS = Circumstances.TTL + 1_500_000_000L;
 
     /** After these, or while these last, partitions change their owners. */
@@ -31,17 +31,18 @@ final class Judgement {
             FaultName.RESTART_ALL,
             FaultName.CLOCK);
 
-    /** An entry ends by its member's wall clock: one that is set back keeps it for so long more. */
-    private static final long LONGEST_JUMP = 60_000_000_000L;
-
     private static final Set<FaultName> CUTTING = EnumSet.of(FaultName.CUT_NETWORK, FaultName.CUT_LINK);
 
     private Judgement() {}
 
-    static CheckResult of(Evidence evidence) {
+    /** @param keepFor whether the run had {@code --keep-for}, whose bound is exactly the TTL (docs/torture.md says why) */
+    static CheckResult of(Evidence evidence, boolean keepFor) {
+        List<Nemesis.Unrest> clocks = evidence.unrest().stream()
+                .filter(each -> each.faults().contains(FaultName.CLOCK))
+                .toList();
         Circumstances circumstances = Circumstances.calm()
-                .staleness(staleness(evidence))
-                .clockShifted(operation -> clockShifted(evidence.unrest(), operation))
+                .staleness(keepFor ? Circumstances.TTL : STALENESS)
+                .clockShifted(operation -> clockShifted(clocks, operation))
                 .rowsRead(evidence.rows().readAt())
                 .fellBack(operation -> evidence.direct().get(operation.id()))
                 .moved(during(evidence.unrest(), MOVING))
@@ -49,18 +50,11 @@ final class Judgement {
         return new HistoryChecker(circumstances).check(evidence.operations(), key -> stored(evidence.rows(), key));
     }
 
-    private static long staleness(Evidence evidence) {
-        boolean clocks =
-                evidence.unrest().stream().anyMatch(each -> each.faults().contains(FaultName.CLOCK));
-        return clocks ? STALENESS + LONGEST_JUMP : STALENESS;
-    }
-
     /** The unrest of a clock fault includes the longest jump. An entry that was loaded just before the jump back stays one TTL more. */
-    private static boolean clockShifted(List<Nemesis.Unrest> unrest, Operation operation) {
-        return unrest.stream()
-                .anyMatch(each -> each.faults().contains(FaultName.CLOCK)
-                        && operation.completed() >= each.begun()
-                        && operation.invoked() <= each.ended() + STALENESS);
+    private static boolean clockShifted(List<Nemesis.Unrest> clocks, Operation operation) {
+        return clocks.stream()
+                .anyMatch(each ->
+                        operation.completed() >= each.begun() && operation.invoked() <= each.ended() + STALENESS);
     }
 
     private static Predicate<Operation> during(List<Nemesis.Unrest> unrest, Set<FaultName> faults) {

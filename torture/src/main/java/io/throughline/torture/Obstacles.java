@@ -27,6 +27,8 @@ final class Obstacles {
                     LOCK_KEYS,
                     CUT_FEED,
                     DISABLE_TRIGGERS,
+                    DROP_TRIGGERS,
+                    RESTORE_SHARD,
                     PAUSE_REPLAY -> Optional.empty();
             case FILL_DISK -> SmallDisk.obstacle();
             case CLOCK ->

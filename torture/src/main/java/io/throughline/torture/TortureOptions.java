@@ -67,7 +67,7 @@ public final class TortureOptions {
             names = "--keep-for",
             description =
                     "Give the maps outside-writes: seen-at-once and keep-for: 1h. This adds a client that writes by SQL,"
-                            + " and the faults cut-feed and disable-triggers.")
+                            + " and the faults cut-feed, disable-triggers, drop-triggers and restore-shard.")
     private boolean keepFor;
 
     @Option(
@@ -204,10 +204,7 @@ public final class TortureOptions {
         return Stream.of(FaultName.values())
                 .filter(fault -> keepFor || !fault.strikesFeed())
                 .filter(fault -> {
-                    Optional<String> obstacle = keepFor && fault == FaultName.CLOCK
-                            ? Optional.of(
-                                    "it would let every read of the run be a minute older. Name it in --faults to have it.")
-                            : Obstacles.to(fault);
+                    Optional<String> obstacle = Obstacles.to(fault);
                     obstacle.ifPresent(why -> say.accept("Without " + fault.text() + ": " + why));
                     return obstacle.isEmpty();
                 })

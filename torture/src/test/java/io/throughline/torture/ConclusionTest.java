@@ -43,7 +43,7 @@ final class ConclusionTest {
                 errors,
                 feed);
         return new Conclusion(
-                TortureResult.of(1, "long", "json", List.of(), List.of(), Judgement.of(evidence)),
+                TortureResult.of(1, "long", "json", List.of(), List.of(), Judgement.of(evidence, false)),
                 evidence,
                 Path.of("kept"));
     }

@@ -38,18 +38,53 @@ final class JudgementTest {
     }
 
     private static CheckResult judged(List<Operation> operations, List<Nemesis.Unrest> unrest, FinalRows rows) {
-        return Judgement.of(new Evidence(
-                operations,
-                new BitSet(),
-                Map.of(),
-                List.of(),
-                unrest,
-                rows,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                FeedCounts.NONE));
+        return judged(operations, unrest, rows, false);
+    }
+
+    private static CheckResult judged(
+            List<Operation> operations, List<Nemesis.Unrest> unrest, FinalRows rows, boolean keepFor) {
+        return Judgement.of(
+                new Evidence(
+                        operations,
+                        new BitSet(),
+                        Map.of(),
+                        List.of(),
+                        unrest,
+                        rows,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        FeedCounts.NONE),
+                keepFor);
+    }
+
+    /** Judges a read at the given second that misses a write by SQL, which was acknowledged at second 100. */
+    private static Verdict oldRead(long second, boolean keepFor, Nemesis.Unrest... unrest) {
+        List<Operation> operations = List.of(
+                operation(0, new Action.Put("v"), 1, 2),
+                new Operation(1, 1, ClientKind.SQL, "k", new Action.Remove(), 99 * SECOND, 100 * SECOND, AnswerKind.OK),
+                operation(2, new Action.Get("v"), second, second + 1));
+        return judged(operations, List.of(unrest), rows(node("shard-1", "a", Map.of())), keepFor)
+                .verdict();
+    }
+
+    private static Nemesis.Unrest clock(long begun, long ended) {
+        return new Nemesis.Unrest(Set.of(FaultName.CLOCK), begun * SECOND, ended * SECOND);
+    }
+
+    @Test
+    void with_keep_for_a_read_may_be_five_seconds_old_and_no_more() {
+        assertThat(oldRead(105, true)).isEqualTo(Verdict.GOOD);
+        assertThat(oldRead(106, true)).isEqualTo(Verdict.VIOLATED);
+        assertThat(oldRead(106, false)).isEqualTo(Verdict.GOOD);
+    }
+
+    @Test
+    void a_clock_fault_excuses_old_reads_only_while_it_can_have_an_effect() {
+        assertThat(oldRead(130, true, clock(90, 160))).isEqualTo(Verdict.GOOD);
+        assertThat(oldRead(130, true, clock(10, 80))).isEqualTo(Verdict.VIOLATED);
+        assertThat(oldRead(130, true, clock(140, 210))).isEqualTo(Verdict.VIOLATED);
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
  * What happened beside the operations, as far as less is promised because of it (docs/torture.md, "What is checked for whom").
  * Where it isn't known, {@code true} is the safe answer: it finds less, and nothing that isn't there.
  *
- * @param staleness how far a read may be behind where the others allow it, ns: the TTL, and what clocks and expiry round
+ * @param staleness how far a read may be behind where the others allow it, ns, while all clocks are right
  * @param fellBack whether this put of a resilient client may have been written to the shard directly. Its removes, its
  *     conditional operations and whatever has no answer always count as direct
  * @param moved whether the key's partition may have changed its owner while this was under way
@@ -26,10 +26,18 @@ public record Circumstances(
     /** How long an entry lives in memory as the grid is shipped, ns. */
     public static final long TTL = 5_000_000_000L;
 
+    /** An entry ends by its member's wall clock, so a jump of that clock can keep it for this much longer, ns. */
+    private static final long LONGEST_JUMP = 60_000_000_000L;
+
     /** Nothing happened: all is linearizable, but for what resilient clients do directly. */
     public static Circumstances calm() {
         return new Circumstances(
                 TTL, operation -> false, operation -> false, operation -> false, operation -> false, 0);
+    }
+
+    /** Returns how far this operation may be behind, if it may be behind at all, ns. */
+    long stalenessOf(Operation operation) {
+        return clockShifted.test(operation) ? staleness + LONGEST_JUMP : staleness;
     }
 
     public Circumstances staleness(long bound) {

@@ -42,8 +42,8 @@ final class DirectWrites {
     }
 
     private boolean overlaps(Operation write, Operation operation) {
-        boolean over =
-                write.outcome() == AnswerKind.OK && write.completed() < operation.invoked() - circumstances.staleness();
+        boolean over = write.outcome() == AnswerKind.OK
+                && write.completed() < operation.invoked() - circumstances.stalenessOf(operation);
         return !over && write.invoked() <= operation.completed();
     }
 }

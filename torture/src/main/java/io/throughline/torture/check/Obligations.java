@@ -49,7 +49,7 @@ final class Obligations {
     private void add(Operation operation) {
         boolean twice =
                 !DirectWrites.isResilient(operation) && circumstances.moved().test(operation);
-        long behind = isBehind(operation) ? circumstances.staleness() : 0;
+        long behind = isBehind(operation) ? circumstances.stalenessOf(operation) : 0;
         List<Step> steps = new Moments(operation, nextId, behind, twice, ends).steps();
         nextId += steps.size();
         obligations.add(new Obligation(operation, steps));

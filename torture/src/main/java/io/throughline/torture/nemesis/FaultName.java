@@ -41,7 +41,17 @@ public enum FaultName {
             "disable-triggers",
             1,
             15,
-            "with --keep-for: the triggers of a shard's change feed are disabled for 1 to 15 s");
+            "with --keep-for: the triggers of a shard's change feed are disabled for 1 to 15 s"),
+    DROP_TRIGGERS(
+            "drop-triggers",
+            1,
+            15,
+            "with --keep-for: the triggers of a shard's change feed are dropped, and created again after 1 to 15 s"),
+    RESTORE_SHARD(
+            "restore-shard",
+            0,
+            0,
+            "with --keep-for: a primary is restored from a base backup, which erases the notes of its change feed");
 
     private final String text;
     private final int shortestSeconds;
@@ -67,7 +77,7 @@ public enum FaultName {
 
     /** Tells whether it strikes the change feed, which only a run with {@code --keep-for} has. */
     public boolean strikesFeed() {
-        return this == CUT_FEED || this == DISABLE_TRIGGERS;
+        return this == CUT_FEED || this == DISABLE_TRIGGERS || this == DROP_TRIGGERS || this == RESTORE_SHARD;
     }
 
     int shortestSeconds() {
