@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -216,6 +217,61 @@ class CommandLineTest {
         Result large = grid("size", "--puts", "100000", "--value-bytes", "2KiB", "--members", "5", "--json");
         assertThat(large.expect(ExitCode.DONE).json().path("totalBytes").asLong())
                 .isEqualTo(500_000L * (20 + 2048 + 240) * 3 * 3);
+    }
+
+    @Test
+    void size_counts_one_copy_of_each_kept_entry_on_top_of_the_recent_ones() {
+        assertThat(size("--keep-for 6h --keys 1000000", "totalBytes"))
+                .isEqualTo(size("", "totalBytes") + 1_000_000L * (20 + 200 + 240 + 16));
+        assertThat(grid("size", "--keep-for", "6h", "--keys", "1000000").out()).contains("1,000,000", "454 MiB");
+    }
+
+    @Test
+    void size_keeps_no_more_entries_than_arrive_unless_all_are_preloaded() {
+        assertThat(size("--puts 10 --keep-for 1h", "keptEntries")).isEqualTo(36_000);
+        assertThat(size("--puts 10 --keep-for 1h --keys 50000", "keptEntries")).isEqualTo(36_000);
+        assertThat(size("--puts 10 --keep-for 1h --keys 50000 --initial-load", "keptEntries"))
+                .isEqualTo(50_000);
+    }
+
+    @Test
+    void size_recommends_a_heap_whose_limits_hold_the_kept_entries() {
+        String options = "--keep-for 6h --keys 10000000";
+        long kept = size(options, "keptBytes");
+
+        assertThat(size(options, "memberHeapBytes") * 2 / 5)
+                .as("the room for entries, on one of two survivors")
+                .isBetween(kept / 2, kept * 2 / 3);
+        assertThat(size(options + " --initial-load", "memberHeapBytes") / 5)
+                .as("the room for an initial load, on one of three members")
+                .isBetween(kept / 3, kept / 2);
+    }
+
+    @Test
+    void size_refuses_options_for_kept_entries_that_do_not_fit_together() {
+        Map.of(
+                        "--keys 5",
+                        "--keys needs --keep-for",
+                        "--keep-for 1h --initial-load",
+                        "--initial-load needs --keys",
+                        "--keep-for 1h --keys 0",
+                        "1 or more",
+                        "--keep-for 5s",
+                        "longer than --ttl",
+                        "--keep-for 1h --initial-load --keys " + Long.MAX_VALUE,
+                        "too large")
+                .forEach((options, reason) -> assertThat(grid(("size " + options).split(" "))
+                                .expect(ExitCode.USAGE)
+                                .err())
+                        .contains(reason));
+    }
+
+    private long size(String options, String field) {
+        return grid(("size --json " + options).split(" "))
+                .expect(ExitCode.DONE)
+                .json()
+                .path(field)
+                .asLong();
     }
 
     @Test

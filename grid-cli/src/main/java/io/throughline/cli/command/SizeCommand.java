@@ -5,11 +5,13 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.sizing.ByteCount;
+import io.throughline.cli.sizing.KeptSize;
 import io.throughline.cli.sizing.TimeSpan;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.member.doctor.CacheSize;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -24,13 +26,16 @@ import picocli.CommandLine.TypeConversionException;
             "Calculates how much memory the cache needs for a workload.",
             "The formula is puts/s x time to live x entry size x copies x headroom. With that much"
                     + " memory, no entry is evicted before it expires. The entry size includes Hazelcast's overhead"
-                    + " for each copy."
+                    + " for each copy.",
+            "With --keep-for, it adds one copy of each entry that is kept."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  ./grid size",
             "  ./grid size --puts 20000 --value-bytes 2KiB --members 5",
+            "  ./grid size --keep-for 6h --keys 1000000",
+            "  ./grid size --keep-for 6h --keys 1000000 --initial-load",
             "  ./grid size --puts 2500 --json"
         })
 final class SizeCommand implements Callable<Integer> {
@@ -88,6 +93,25 @@ final class SizeCommand implements Callable<Integer> {
             description = "The number of members. Default: ${DEFAULT-VALUE}")
     private int members;
 
+    @Option(
+            names = "--keep-for",
+            paramLabel = "TIME",
+            converter = TimeSpanConverter.class,
+            description = "The maps' keep-for, such as 6h. Each put or load then keeps an entry for that long.")
+    private @Nullable TimeSpan keepFor;
+
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            description = "With --keep-for, the number of distinct keys, which limits the entries that are kept."
+                    + " Default: every put and load has a new key.")
+    private @Nullable Long keys;
+
+    @Option(
+            names = "--initial-load",
+            description = "With --keep-for and --keys, leave room for 'initial-load: all' to load every key.")
+    private boolean initialLoad;
+
     @Mixin
     private JsonOption json = new JsonOption();
 
@@ -96,7 +120,16 @@ final class SizeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        CacheSize size = size();
+        try {
+            report(kept(recent()));
+        } catch (ArithmeticException e) {
+            throw new CommandFailed(ExitCode.USAGE, "These sizes are too large to calculate with.", e);
+        }
+        return ExitCode.DONE.status();
+    }
+
+    private void report(KeptSize kept) {
+        CacheSize size = kept.recent();
         if (json.wanted()) {
             json.print(new ObjectMapper()
                     .createObjectNode()
@@ -104,16 +137,36 @@ final class SizeCommand implements Callable<Integer> {
                     .put("entryBytes", size.entryBytes())
                     .put("copies", size.copies())
                     .put("headroom", size.headroom())
-                    .put("totalBytes", size.totalBytes())
-                    .put("memberBytes", size.bytesOfOneMember())
-                    .put("memberHeapBytes", size.heapOfOneMember()));
+                    .put("keptEntries", kept.entries())
+                    .put("keptBytes", kept.bytes())
+                    .put("totalBytes", kept.totalBytes())
+                    .put("memberBytes", kept.bytesOfOneMember())
+                    .put("memberHeapBytes", kept.heapOfOneMember()));
         } else {
-            print(size, Screen.of(spec.commandLine()));
+            print(kept, Screen.of(spec.commandLine()));
         }
-        return ExitCode.DONE.status();
     }
 
-    private CacheSize size() {
+    private KeptSize kept(CacheSize recent) {
+        require(keys == null || keys > 0, "--keys must be 1 or more.");
+        require(keys != null || !initialLoad, "--initial-load needs --keys.");
+        if (keepFor == null) {
+            require(keys == null, "--keys needs --keep-for.");
+            return new KeptSize(recent, 0, false);
+        }
+        require(keepFor.duration().compareTo(ttl.duration()) > 0, "--keep-for must be longer than --ttl.");
+        long distinct = keys == null ? Long.MAX_VALUE : keys;
+        long arriving = (long) Math.ceil(puts * keepFor.duration().toMillis() / 1000);
+        return new KeptSize(recent, initialLoad ? distinct : Math.min(distinct, arriving), initialLoad);
+    }
+
+    private static void require(boolean met, String otherwise) {
+        if (!met) {
+            throw new CommandFailed(ExitCode.USAGE, otherwise);
+        }
+    }
+
+    private CacheSize recent() {
         try {
             return new CacheSize(
                     puts,
@@ -128,7 +181,9 @@ final class SizeCommand implements Callable<Integer> {
         }
     }
 
-    private static void print(CacheSize size, Screen screen) {
+    private static void print(KeptSize kept, Screen screen) {
+        CacheSize size = kept.recent();
+        ByteCount total = new ByteCount(kept.totalBytes());
         row(screen, "live entries", String.format(Locale.ROOT, "%,d", size.entries()), "puts/s x TTL, distinct keys");
         row(
                 screen,
@@ -137,17 +192,31 @@ final class SizeCommand implements Callable<Integer> {
                 "key + value + " + CacheSize.ENTRY_OVERHEAD_BYTES + " B, which Hazelcast adds to each copy");
         row(screen, "copies", Integer.toString(size.copies()), "the owner's and the backups'");
         row(screen, "headroom", "x " + size.headroom(), "2.3 for what has expired but isn't swept yet, and peaks");
-        row(screen, "cache.large", new ByteCount(size.totalBytes()).toString(), "over all members");
+        if (kept.entries() > 0) {
+            row(
+                    screen,
+                    "kept entries",
+                    String.format(Locale.ROOT, "%,d", kept.entries()),
+                    kept.preloaded() ? "all keys" : "puts/s x keep-for, but no more than --keys");
+            row(
+                    screen,
+                    "kept",
+                    new ByteCount(kept.bytes()).toString(),
+                    "one copy of " + new ByteCount(kept.entryBytes()) + " each, without headroom");
+        }
+        row(screen, "cache.large", total.toString(), "over all members");
         row(
                 screen,
                 "a member",
-                new ByteCount(size.bytesOfOneMember()).toString(),
+                new ByteCount(kept.bytesOfOneMember()).toString(),
                 "of entries, with " + size.members() + " members");
         row(
                 screen,
                 "its heap",
-                "@|bold " + (size.heapOfOneMember() >> 20) + "m|@",
-                "as in -Xmx and './grid up --heap': entries take 60 % of it, one member may be lost");
+                "@|bold " + (kept.heapOfOneMember() >> 20) + "m|@",
+                "as in -Xmx and './grid up --heap': "
+                        + (kept.entries() > 0 ? "kept entries take at most a third" : "entries take 60 %")
+                        + " of it, one member may be lost");
     }
 
     private static void row(Screen screen, String name, String value, String meaning) {

@@ -71,8 +71,12 @@ public record CacheSize(
 
     /** What to give as -Xmx, in whole MiB: with one member lost, the others hold its share. */
     public long heapOfOneMember() {
-        double bytes = (double) totalBytes() / Math.max(copies, members - 1) / SHARE_OF_HEAP;
-        return Math.max(SMALLEST_HEAP_BYTES, (long) Math.ceil(bytes / MEBIBYTE) * MEBIBYTE);
+        return Math.max(SMALLEST_HEAP_BYTES, (long) Math.ceil(heapOfEntries() / MEBIBYTE) * MEBIBYTE);
+    }
+
+    /** Returns the bytes of one member's heap that the entries call for, even if a member could not run in so little. */
+    public double heapOfEntries() {
+        return (double) totalBytes() / Math.max(copies, members - 1) / SHARE_OF_HEAP;
     }
 
     private static void require(boolean met, String otherwise) {
