@@ -31,6 +31,8 @@ public final class BenchOptions {
     private static final int MOST_CONNECTIONS = 180;
     private static final int MOST_MEMBER_CONNECTIONS = MOST_CONNECTIONS / 3;
     private static final Pattern HEAP = Pattern.compile("[1-9][0-9]{0,6}[kKmMgG]");
+    private static final int LOWEST_RATE = 20;
+    private static final int HIGHEST_RATE = 1_000_000;
     private static final int MOST_SHARDS = 8;
     private static final int MOST_PARTITIONS = 9_999;
 
@@ -70,8 +72,8 @@ public final class BenchOptions {
     @Option(
             names = "--same-members",
             description = "Start and warm up the members only once, and let the peers take turns at each workload. This"
-                    + " is much quicker and less noisy. The peers throughline, objects, table and table-jdbc take"
-                    + " turns. Any other peer runs all its rounds after them, so its ratios are less exact.")
+                    + " is much quicker and less noisy. The peers throughline, objects, kept, table and table-jdbc"
+                    + " take turns. Any other peer runs all its rounds after them, so its ratios are less exact.")
     private boolean sameMembers;
 
     @Option(
@@ -119,6 +121,14 @@ public final class BenchOptions {
     private @Nullable Integer keys;
 
     @Option(
+            names = "--zipf-rate",
+            paramLabel = "N",
+            defaultValue = "2000",
+            description = "The calls per second of the workload zipf. A higher rate gives more hits. Default:"
+                    + " ${DEFAULT-VALUE}")
+    private int zipfRate;
+
+    @Option(
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "512m",
@@ -158,6 +168,9 @@ public final class BenchOptions {
         require(
                 directConnections >= shards && directConnections <= MOST_CONNECTIONS * shards,
                 "--direct-connections is --shards to " + MOST_CONNECTIONS + " for each shard");
+        require(
+                zipfRate >= LOWEST_RATE && zipfRate <= HIGHEST_RATE,
+                "--zipf-rate is " + LOWEST_RATE + " to " + HIGHEST_RATE);
         require(HEAP.matcher(heap).matches(), "--heap is as in -Xmx, such as 512m, not '" + heap + "'");
         long bytes = parsed("--value-size", () -> ByteCount.parse(valueBytes).bytes());
         require(bytes >= SMALLEST_VALUE && bytes <= 1 << 20, "--value-size is " + SMALLEST_VALUE + " to 1 MiB");
@@ -186,7 +199,8 @@ public final class BenchOptions {
                 heap,
                 memberConnections,
                 directConnections,
-                sameMembers);
+                sameMembers,
+                zipfRate);
     }
 
     private static <T> List<T> named(List<String> ids, Function<String, Optional<T>> find, T[] all, String option) {

@@ -27,6 +27,7 @@ public final class ComparisonJson {
                 .put("memberConnections", plan.memberConnections())
                 .put("directConnections", plan.directConnections())
                 .put("sameMembers", plan.sameMembers())
+                .put("zipfRate", plan.zipfRate())
                 .put("machine", machine())
                 .put("proven", outcome.proven())
                 .put("stepsMissing", outcome.stepsMissing());

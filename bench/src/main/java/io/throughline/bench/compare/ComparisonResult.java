@@ -49,9 +49,16 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
 
     /** Returns a peer's rate divided by Throughline's rate with text, within each round. It is empty unless both were measured. */
     public Optional<Spread> shareOfText(Peer peer, Workload workload, int inFlight) {
+        return shareOfText(peer, workload, inFlight, Measurement::perSecond);
+    }
+
+    /** Does the same for any other figure. */
+    public Optional<Spread> shareOfText(
+            Peer peer, Workload workload, int inFlight, ToDoubleFunction<Measurement> value) {
         return spread(of(Peer.THROUGHLINE, workload, inFlight)
-                .filter(text -> text.perSecond() > 0)
-                .flatMap(text -> ofSameRound(peer, text).map(other -> other.perSecond() / text.perSecond())));
+                .filter(text -> value.applyAsDouble(text) > 0)
+                .flatMap(text ->
+                        ofSameRound(peer, text).map(other -> value.applyAsDouble(other) / value.applyAsDouble(text))));
     }
 
     /** What part of the smallest limit Throughline reached, within each round; empty where none was measured. */
@@ -94,9 +101,11 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
     /** Steps in which a get of Throughline's returned less than was acknowledged. */
     public List<Measurement> wrongReads() {
         return measurements.stream()
-                .filter(each ->
-                        (each.peer() == Peer.THROUGHLINE || each.peer() == Peer.OBJECTS || each.peer() == Peer.TABLE)
-                                && each.report().wrongReads() + each.report().emptyReads() > 0)
+                .filter(each -> (each.peer() == Peer.THROUGHLINE
+                                || each.peer() == Peer.OBJECTS
+                                || each.peer() == Peer.KEPT
+                                || each.peer() == Peer.TABLE)
+                        && each.report().wrongReads() + each.report().emptyReads() > 0)
                 .toList();
     }
 }

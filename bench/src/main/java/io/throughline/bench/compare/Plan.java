@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  * @param memberConnections of each peer's member to each shard
  * @param directConnections of a peer without a grid, to all shards together
  * @param sameMembers whether members are started once for all rounds, and the peers that can do so take turns on them
+ * @param zipfRate the calls per second of {@link Workload#ZIPF}
  */
 public record Plan(
         List<Peer> peers,
@@ -33,7 +34,8 @@ public record Plan(
         String heap,
         int memberConnections,
         int directConnections,
-        boolean sameMembers) {
+        boolean sameMembers,
+        int zipfRate) {
 
     private static final Duration LONGEST_REHEARSAL = Duration.ofSeconds(10);
 
@@ -64,7 +66,10 @@ public record Plan(
     public boolean includes(Peer peer, Workload workload) {
         return switch (peer) {
             case BATCHES -> workload == Workload.PUT;
-            case EMPTY, NO_STORE -> !workload.cold() && workload != Workload.PUT_SLOW_SHARD;
+            case EMPTY, NO_STORE ->
+                !workload.cold() && workload != Workload.PUT_SLOW_SHARD && workload != Workload.ZIPF;
+            // Its entries do not expire between the steps, so no key would be cold.
+            case KEPT -> !workload.cold();
             // Its puts are too slow to bring the keys into memory before the first of them expire.
             case TABLE_GENERIC -> includes(Peer.TABLE, workload) && !workload.cached();
             case TABLE, TABLE_JDBC ->

@@ -70,6 +70,17 @@ public final class TextTable {
                     .ifPresent(share -> add("Objects under long keys reach %s of the rate of text", brackets(share)));
             outcome.shareOfText(Peer.TABLE, workload, inFlight)
                     .ifPresent(share -> add("Rows of ten columns reach %s of the rate of text", brackets(share)));
+            outcome.shareOfText(Peer.KEPT, workload, inFlight)
+                    .ifPresent(
+                            share -> add("The map with keep-for reaches %s of the plain map's rate", brackets(share)));
+        }
+        if (workload == Workload.ZIPF) {
+            outcome.shareOfText(
+                            Peer.KEPT,
+                            workload,
+                            inFlight,
+                            measured -> measured.cost().missShare())
+                    .ifPresent(share -> add("With keep-for, %s times as many gets ask a shard", brackets(share)));
         }
         if (workload == Workload.PUT) {
             outcome.shareOfLimit(workload, inFlight)
@@ -168,7 +179,20 @@ public final class TextTable {
                     + count(StepReport::neverStarted, "never started")
                     + (batch > 0 ? TextTable.text("  mean batch %.1f", batch) : "")
                     + (workload.cold() ? TextTable.text("  primaries %.3f ms", primaries) : "")
+                    + (workload == Workload.ZIPF ? hits() : "")
                     + (readsP99 > 0 ? TextTable.text("  gets' p99 %.1f ms", readsP99) : "");
+        }
+
+        /** PostgreSQL's time is all that it used during the step, also for the puts. */
+        private String hits() {
+            if (spread(measured -> (double) measured.cost().gets()).least() == 0) {
+                return "";
+            }
+            return TextTable.text(
+                    "  hits %.1f %%  postgres %.0f µs per get",
+                    median(measured -> 100 * (1 - measured.cost().missShare())),
+                    median(measured ->
+                            1e6 * measured.cost().postgres() / measured.cost().gets()));
         }
 
         private String count(ToLongFunction<StepReport> counted, String what) {

@@ -35,6 +35,9 @@ final class Turn {
     /** A little less than they live. */
     private static final Duration REMEMBERED = Duration.ofMillis(4_700);
 
+    /** After one time to live, memory holds what a workload's rate keeps there. */
+    private static final Duration LEAD_IN = Duration.ofSeconds(6);
+
     private final Peer peer;
     private final Plan plan;
     private final SharedShards shards;
@@ -77,6 +80,9 @@ final class Turn {
 
     /** Runs a workload that the warm-up has not compiled. It does so more than once, where a step can't be that long. */
     void rehearse(Workload workload, BooleanSupplier stopped) throws SQLException, IOException, InterruptedException {
+        if (peer == Peer.KEPT && workload == Workload.ZIPF && !stopped.getAsBoolean()) {
+            loader.fill(plan.zipfRate());
+        }
         long left = workload == Workload.PUT || !plan.includes(peer, workload)
                 ? 0
                 : plan.rehearsal().toMillis();
@@ -138,6 +144,9 @@ final class Turn {
         if (workload == Workload.PUT_SLOW_SHARD) {
             shards.slow(SLOW);
         }
+        if (workload == Workload.ZIPF) {
+            load(order(workload, 0, LEAD_IN.toMillis()));
+        }
         return workload.cached() ? Math.min(millis, remembered()) : millis;
     }
 
@@ -163,6 +172,12 @@ final class Turn {
     private StepOrder order(Workload workload, int inFlight, long millis) {
         return switch (workload) {
             case OPEN -> StepOrder.open(workload, OPEN_RATE, OPEN_RATE, millis);
+            case ZIPF ->
+                StepOrder.open(
+                        workload,
+                        plan.zipfRate() * Workload.ZIPF_PUTS,
+                        plan.zipfRate() * (1 - Workload.ZIPF_PUTS),
+                        millis);
             case OPEN_80 -> StepOrder.open(workload, OPEN_SHARE * most(), 0, millis);
             case PUT,
                     PUT_ZIPF,

@@ -108,6 +108,34 @@ final class BenchCommandTest {
     }
 
     @Test
+    void a_map_with_keep_for_answers_more_zipf_reads_from_memory_than_the_plain_map() throws IOException {
+        assertThat(temp.toFile().setExecutable(true, false)).isTrue();
+
+        int exitCode = bench(
+                "--peers=throughline,kept",
+                "--same-members",
+                "--workloads=zipf",
+                "--zipf-rate=200",
+                "--rounds=1",
+                "--warm-up=100ms",
+                "--seconds=2",
+                "--keys=5000",
+                "--shards=1",
+                "--heap=256m",
+                "--json",
+                "--bench-dir=" + temp.resolve("bench"));
+
+        assertThat(exitCode).as(err + out.toString()).isZero();
+        JsonNode report = new ObjectMapper().readTree(out.toString());
+        assertThat(report.at("/measurements/1/peer").asText()).isEqualTo("kept");
+        JsonNode plain = report.at("/measurements/0/cost");
+        JsonNode kept = report.at("/measurements/1/cost");
+        assertThat(plain.at("/hits").asInt()).isPositive();
+        assertThat(kept.at("/hits").asInt()).isGreaterThan(plain.at("/hits").asInt());
+        assertThat(kept.at("/misses").asInt()).isLessThan(plain.at("/misses").asInt() / 3);
+    }
+
+    @Test
     void a_member_that_does_not_start_costs_its_turn_and_not_the_comparison() throws IOException {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 
@@ -148,6 +176,7 @@ final class BenchCommandTest {
             --workloads=open-80,put                       | open-80 comes after put
             --heap=lots                                   | --heap is as in -Xmx
             --shards=4 --direct-connections=2             | --direct-connections is --shards to 180
+            --zipf-rate=0                                 | --zipf-rate is 20 to
             --keys=100                                    | --keys is at least twice --in-flight
             """)
     void what_can_not_be_measured_is_refused_at_once(String options, String reason) {

@@ -28,16 +28,17 @@ final class ComparisonResultTest {
             "256m",
             5,
             16,
-            false);
+            false,
+            2000);
 
     private static Measurement measured(int round, Peer peer, long operations) {
         StepReport report = new StepReport(operations, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 0, 0);
-        return new Measurement(round, peer, Workload.PUT, 64, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        return new Measurement(round, peer, Workload.PUT, 64, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
     }
 
     private static Measurement atRate(int round, Peer peer, double p99) {
         StepReport report = new StepReport(5000, 2, 1, p99, 3, 4, 0, 0, 0, "", 0, 0, 0);
-        return new Measurement(round, peer, Workload.OPEN, 0, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        return new Measurement(round, peer, Workload.OPEN, 0, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
     }
 
     @Test
@@ -149,8 +150,8 @@ final class ComparisonResultTest {
     @Test
     void an_empty_read_is_named() {
         StepReport report = new StepReport(10, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 3, 0);
-        Measurement empty =
-                new Measurement(1, Peer.THROUGHLINE, Workload.PUT, 64, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        Measurement empty = new Measurement(
+                1, Peer.THROUGHLINE, Workload.PUT, 64, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
 
         assertThat(outcome(List.of(empty)).proven()).isFalse();
         assertThat(TextTable.lines(outcome(List.of(empty))))

@@ -13,6 +13,8 @@ package io.throughline.bench.compare.cost;
  * @param batchedRows in these
  * @param clientAllocated bytes that the load generator has allocated on its heap
  * @param membersAllocated the same of the members together
+ * @param hits gets of single keys that Throughline's members answered from memory; 0 for other peers
+ * @param misses gets of single keys for which they asked a shard
  */
 public record Meter(
         double client,
@@ -24,11 +26,23 @@ public record Meter(
         long batches,
         long batchedRows,
         long clientAllocated,
-        long membersAllocated) {
+        long membersAllocated,
+        long hits,
+        long misses) {
 
     /** Rows; 0 where there were no batches. */
     public double meanBatch() {
         return batches == 0 ? 0 : (double) batchedRows / batches;
+    }
+
+    /** Returns the gets that Throughline's members have counted. */
+    public long gets() {
+        return hits + misses;
+    }
+
+    /** Returns the share of the gets that asked a shard, or 0 if there were no gets. */
+    public double missShare() {
+        return gets() == 0 ? 0 : (double) misses / gets();
     }
 
     public Meter since(Meter before) {
@@ -42,7 +56,9 @@ public record Meter(
                 batches - before.batches,
                 batchedRows - before.batchedRows,
                 clientAllocated - before.clientAllocated,
-                membersAllocated - before.membersAllocated);
+                membersAllocated - before.membersAllocated,
+                hits - before.hits,
+                misses - before.misses);
     }
 
     Meter withAllocated(long clientBytes, long membersBytes) {
@@ -56,6 +72,8 @@ public record Meter(
                 batches,
                 batchedRows,
                 clientBytes,
-                membersBytes);
+                membersBytes,
+                hits,
+                misses);
     }
 }

@@ -23,6 +23,7 @@ public final class MeterReader implements AutoCloseable {
 
     private static final String BATCHES = "throughline_batch_rows_count";
     private static final String BATCHED_ROWS = "throughline_batch_rows_sum";
+    private static final String GETS = "throughline_gets_total";
 
     private final List<Long> postmasters = new ArrayList<>();
     private final List<Long> postmastersOfPrimaries = new ArrayList<>();
@@ -64,17 +65,22 @@ public final class MeterReader implements AutoCloseable {
                 commits += row.getLong(2);
             }
         }
+        double client = metered.client().processorSeconds();
+        double members = metered.members().processorSeconds();
+        Metrics metrics = new Metrics(metered.healthUrls());
         return new Meter(
-                metered.client().processorSeconds(),
-                metered.members().processorSeconds(),
+                client,
+                members,
                 ProcessorTime.withChildren(postmasters),
                 ProcessorTime.withChildren(postmastersOfPrimaries),
                 walBytes,
                 commits,
-                Metrics.sum(metered.healthUrls(), BATCHES),
-                Metrics.sum(metered.healthUrls(), BATCHED_ROWS),
+                metrics.sum(BATCHES),
+                metrics.sum(BATCHED_ROWS),
                 0,
-                0);
+                0,
+                metrics.sum(GETS, "from=\"memory\""),
+                metrics.sum(GETS, "from=\"shard\""));
     }
 
     @Override

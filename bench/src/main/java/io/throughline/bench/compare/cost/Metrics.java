@@ -5,18 +5,24 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
-/** Counters that members tell in Prometheus' text format. Stateless. */
+/** Counters that members tell in Prometheus' text format. Immutable. */
 final class Metrics {
 
-    private Metrics() {}
+    private final List<String> lines;
 
-    /** Over all members and labels. */
-    static long sum(List<String> healthUrls, String counter) {
-        return Math.round(healthUrls.stream()
-                .flatMap(url -> text(url).lines())
-                .filter(line -> line.startsWith(counter))
+    /** Asks each member once. */
+    Metrics(List<String> healthUrls) {
+        this.lines = healthUrls.stream().flatMap(url -> text(url).lines()).toList();
+    }
+
+    /** Adds up all members' series that have these labels, each written as {@code name="value"}. */
+    long sum(String counter, String... labels) {
+        return Math.round(lines.stream()
+                .filter(line ->
+                        line.startsWith(counter) && Arrays.stream(labels).allMatch(line::contains))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
                 .sum());
     }

@@ -54,7 +54,7 @@ final class Calls {
     @Nullable
     Call next() {
         return switch (workload) {
-            case PUT, PUT_ZIPF, PUT_SLOW_SHARD, OPEN, OPEN_80 -> put();
+            case PUT, PUT_ZIPF, PUT_SLOW_SHARD, OPEN, OPEN_80, ZIPF -> put();
             case PUT_HOT -> ThreadLocalRandom.current().nextBoolean() ? putHot() : put();
             case MIXED -> ThreadLocalRandom.current().nextBoolean() ? put() : getRecent();
             case READ_CACHED -> get(keys.hot());
@@ -83,6 +83,11 @@ final class Calls {
         String[] name = {HOT};
         String[] value = {values.of(number[0], version[0])};
         return new Call(Call.Kind.PUT, false, number, version, name, value);
+    }
+
+    /** Returns the next get of a workload whose gets are due at a rate. */
+    Call dueGet() {
+        return workload == Workload.ZIPF ? get(keys.zipf()) : getRecent();
     }
 
     Call getRecent() {

@@ -49,7 +49,7 @@ final class Keys {
 
     private int wished(Workload workload) {
         return switch (workload) {
-            case PUT_ZIPF -> zipf();
+            case PUT_ZIPF, ZIPF -> zipf();
             case READ_CACHED, READ_MOSTLY, GET_ALL_CACHED -> hot();
             case PUT, PUT_HOT, MIXED, READ_COLD, PUT_ALL, GET_ALL, DELETE, PUT_SLOW_SHARD, OPEN, OPEN_80 -> uniform();
         };
@@ -59,10 +59,15 @@ final class Keys {
         return ThreadLocalRandom.current().nextInt(ledger.keys());
     }
 
-    private int zipf() {
+    int zipf() {
         double wanted = ThreadLocalRandom.current().nextDouble() * zipf[zipf.length - 1];
         int found = Arrays.binarySearch(zipf, wanted);
         return Math.min(found < 0 ? -found - 1 : found, zipf.length - 1);
+    }
+
+    /** Returns how likely {@link #zipf()} is to pick this key. */
+    double zipfShare(int key) {
+        return (zipf[key] - (key == 0 ? 0 : zipf[key - 1])) / zipf[zipf.length - 1];
     }
 
     /** Keys from 0 on that the workloads of hot keys read. */

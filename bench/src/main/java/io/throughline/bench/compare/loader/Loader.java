@@ -10,6 +10,7 @@ import io.throughline.bench.compare.peers.AsyncMap;
 import io.throughline.bench.compare.peers.Customer;
 import io.throughline.bench.compare.peers.CustomerTable;
 import io.throughline.bench.compare.peers.OtherGrid;
+import io.throughline.bench.compare.peers.Peer;
 import io.throughline.bench.compare.peers.PeerMember;
 import io.throughline.bench.compare.peers.RowStatements;
 import io.throughline.bench.compare.peers.ShardPools;
@@ -27,6 +28,7 @@ import io.throughline.mapstore.direct.KeyPartition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -35,6 +37,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,8 @@ final class Loader implements AutoCloseable {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(40);
     /** Batches under way on each shard: while one commits, the next is made. Other numbers were not measured. */
     private static final int LANES = 2;
+
+    private static final int KEYS_OF_FILL = 5_000;
 
     private final LoaderSetup setup;
     private final GridConfig grid;
@@ -70,7 +75,7 @@ final class Loader implements AutoCloseable {
         }
         this.keys = new Keys(ledger);
         this.async = switch (setup.peer().access()) {
-            case MAP -> new MapClient(hazelcast(List.of(PeerMember.MAP)), key -> 0);
+            case MAP -> new MapClient(hazelcast(List.of(setup.peer().map().name())), key -> 0);
             case OBJECTS -> new MapClient(List.of(objects()), key -> 0);
             case MAP_PER_SHARD -> new MapClient(hazelcast(mapOfEachShard()), shardOf());
             case OTHER_PER_SHARD -> new MapClient(ofOtherGrid(), shardOf());
@@ -200,6 +205,25 @@ final class Loader implements AutoCloseable {
         sendEach(unmeasured, unmeasured::put);
         sendEach(unmeasured, unmeasured::get);
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+    }
+
+    /**
+     * Replaces what a map with {@code keep-for} holds by the {@link KeptKeys} of this rate.
+     *
+     * @return the number of entries that were loaded
+     */
+    int fill(double callsPerSecond) {
+        int[] kept = KeptKeys.draw(keys, callsPerSecond, Peer.KEEP_FOR);
+        HazelcastInstance client = client();
+        IMap<String, String> map = client.getMap(setup.peer().map().name());
+        map.evictAll();
+        for (int first = 0; first < kept.length; first += KEYS_OF_FILL) {
+            map.getAll(Arrays.stream(kept, first, Math.min(kept.length, first + KEYS_OF_FILL))
+                    .mapToObj(names::name)
+                    .collect(Collectors.toSet()));
+        }
+        client.shutdown();
+        return kept.length;
     }
 
     private void sendEach(Calls calls, IntFunction<Call> ofKey) throws InterruptedException {

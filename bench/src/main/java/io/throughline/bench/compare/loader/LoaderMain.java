@@ -17,6 +17,9 @@ public final class LoaderMain {
     /** Puts and gets what is to be in memory. */
     public static final String REMEMBER = "remember";
 
+    /** Fills a map with {@code keep-for}. The next line has the calls per second of {@link Workload#ZIPF}. */
+    public static final String FILL = "fill";
+
     /** The last order. */
     public static final String PROVE = "prove";
 
@@ -34,6 +37,7 @@ public final class LoaderMain {
             for (String line = orders.readLine(); line != null; line = orders.readLine()) {
                 Object answer = switch (line) {
                     case REMEMBER -> loader.remember();
+                    case FILL -> loader.fill(json.readValue(orders.readLine(), Double.class));
                     case PROVE -> loader.prove();
                     default -> loader.run(json.readValue(line, StepOrder.class));
                 };

@@ -38,7 +38,7 @@ final class OpenCalls {
 
     StepReport run() throws InterruptedException {
         OpenLoop puts = loop(order.putsPerSecond(), calls::put);
-        OpenLoop gets = loop(order.getsPerSecond(), calls::getRecent);
+        OpenLoop gets = loop(order.getsPerSecond(), calls::dueGet);
         long begin = System.nanoTime();
         long end = begin + Duration.ofMillis(order.millis()).toNanos();
         CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> run(gets, begin, end), threads);

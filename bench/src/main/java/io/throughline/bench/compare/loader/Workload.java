@@ -20,7 +20,11 @@ public enum Workload {
     DELETE("deletes of keys that are there"),
     PUT_SLOW_SHARD("puts while a shard delays each flush of its WAL, which concurrent commits share, by 20 ms"),
     OPEN("2,500 puts and 2,500 gets a second, whatever becomes of them; latency from when they are due"),
-    OPEN_80("puts at 80 % of the most that this peer did in this round's puts; latency from when they are due");
+    OPEN_80("puts at 80 % of the most that this peer did in this round's puts; latency from when they are due"),
+    ZIPF("95 % gets and 5 % puts at --zipf-rate, of Zipf-distributed keys (0.99); latency from when they are due");
+
+    /** The share of puts among the calls of {@link #ZIPF}. */
+    public static final double ZIPF_PUTS = 0.05;
 
     private static final int MANY = 100;
 
@@ -47,7 +51,7 @@ public enum Workload {
 
     /** Whether operations are due at a rate of their own; the others are made by callers that wait for each answer. */
     public boolean open() {
-        return this == OPEN || this == OPEN_80;
+        return this == OPEN || this == OPEN_80 || this == ZIPF;
     }
 
     /** Entries of one operation. */

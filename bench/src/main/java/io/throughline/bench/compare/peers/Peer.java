@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.row.KeyType;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,6 +18,7 @@ public enum Peer {
     THROUGHLINE("Throughline, as it ships", Grid.THROUGHLINE, Access.MAP),
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
+    KEPT("Throughline with outside-writes: seen-at-once and keep-for: 6h", Grid.THROUGHLINE, Access.MAP),
     MAPSTORE(
             "a MapStore of one upsert a store, HikariCP, Hazelcast's default pool of 16 threads",
             Grid.UPSERT_16,
@@ -79,6 +81,9 @@ public enum Peer {
         TABLE_JDBC
     }
 
+    /** The {@code keep-for} of the map of {@link #KEPT}. */
+    public static final Duration KEEP_FOR = Duration.ofHours(6);
+
     /** The largest value that can be measured, and room for the object around it. */
     private static final int MAX_VALUE_BYTES = (1 << 20) + 1024;
 
@@ -119,7 +124,7 @@ public enum Peer {
     }
 
     private String mapName() {
-        return this == OBJECTS ? "objects" : PeerMember.MAP;
+        return this == OBJECTS || this == KEPT ? id() : PeerMember.MAP;
     }
 
     /** Returns the map and the table that it writes to. For a table of ten columns, this describes the view that the proof reads. */
@@ -163,7 +168,7 @@ public enum Peer {
 
     /** Whether it can take turns with others while one set of Throughline's members runs. */
     public boolean takesTurns() {
-        return this == THROUGHLINE || this == OBJECTS || this == TABLE || this == TABLE_JDBC;
+        return this == THROUGHLINE || this == OBJECTS || this == KEPT || this == TABLE || this == TABLE_JDBC;
     }
 
     /** Whether an acknowledged put is on the shards. */

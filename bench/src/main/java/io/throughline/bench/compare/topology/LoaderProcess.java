@@ -18,7 +18,7 @@ public final class LoaderProcess implements AutoCloseable {
     private static final Duration STARTED_WITHIN = Duration.ofMinutes(2);
 
     /** A minute for some millions of keys. */
-    private static final Duration PROVEN_WITHIN = Duration.ofMinutes(20);
+    private static final Duration ALL_KEYS_WITHIN = Duration.ofMinutes(20);
 
     /** Beyond a step's length: its last answers are waited for. */
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(60);
@@ -69,10 +69,17 @@ public final class LoaderProcess implements AutoCloseable {
         return read(process.awaitLine("what is to be in memory", ANSWERED_WITHIN), Long.class);
     }
 
+    /** Gives a map with {@code keep-for} the entries that it would hold after days of Zipf-distributed calls at this rate. */
+    public void fill(double callsPerSecond) {
+        process.send(LoaderMain.FILL);
+        process.send(written(callsPerSecond));
+        process.awaitLine("the entries that are kept", ALL_KEYS_WITHIN);
+    }
+
     /** Nothing can be run afterwards. */
     public ProofReport prove() {
         process.send(LoaderMain.PROVE);
-        return read(process.awaitLine("the proof", PROVEN_WITHIN), ProofReport.class);
+        return read(process.awaitLine("the proof", ALL_KEYS_WITHIN), ProofReport.class);
     }
 
     private String written(Object order) {

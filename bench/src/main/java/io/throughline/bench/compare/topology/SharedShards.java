@@ -43,6 +43,10 @@ public final class SharedShards implements AutoCloseable {
     private static final Pattern PER_PARTITION =
             Pattern.compile("((?:pool-size|partition\\.count|cleanup\\.operation\\.count): )\\d+");
 
+    /** Members get this map only when its peer is measured, because its change feed costs all peers some time. */
+    private static final String KEPT_MAP = "  %s: {value-format: text, outside-writes: seen-at-once, keep-for: %dh}\n"
+            .formatted(Peer.KEPT.map().name(), Peer.KEEP_FOR.toHours());
+
     private final GridDirectory directory;
     private final LocalShards shards;
     private String settings = "";
@@ -96,9 +100,10 @@ public final class SharedShards implements AutoCloseable {
         String objectsMap = "  " + objects.name() + ": {key-format: long, value-format: any, max-value-bytes: "
                 + objects.maxValueBytes() + "}\n";
         for (Path yaml : List.of(throughlineYaml(), files.migrationYaml())) {
-            String maps = Files.readString(yaml).replace("\nmaps:\n", "\nmaps:\n" + objectsMap);
+            String maps = withMap(Files.readString(yaml), objectsMap);
             Files.writeString(yaml, maps + "partitions: " + partitions + "\n");
         }
+        Files.writeString(files.migrationYaml(), withMap(Files.readString(files.migrationYaml()), KEPT_MAP));
         String hazelcast = Files.readString(hazelcastYaml());
         Files.writeString(hazelcastYaml(), PER_PARTITION.matcher(hazelcast).replaceAll("$1" + partitions));
         Throughline.open(files.migrationYaml()).close();
@@ -132,12 +137,19 @@ public final class SharedShards implements AutoCloseable {
 
     private String settingsFor(List<Peer> peers) {
         String yaml = peers.contains(Peer.STANDBYS) ? settings + "read: {from: standby}\n" : settings;
+        if (peers.contains(Peer.KEPT)) {
+            yaml = withMap(yaml, KEPT_MAP);
+        }
         if (!peers.contains(Peer.TABLE)) {
             return yaml;
         }
         String map = "  " + CustomerTable.NAME + ": {table: " + table(Peer.TABLE) + ", shard: "
                 + shards.shards().get(0).name() + ", value-format: json, max-value-bytes: "
                 + Peer.TABLE.map().maxValueBytes() + "}\n";
+        return withMap(yaml, map);
+    }
+
+    private static String withMap(String yaml, String map) {
         return yaml.replace("\nmaps:\n", "\nmaps:\n" + map);
     }
 
