@@ -127,12 +127,20 @@ final class BenchCommandTest {
 
         assertThat(exitCode).as(err + out.toString()).isZero();
         JsonNode report = new ObjectMapper().readTree(out.toString());
-        assertThat(report.at("/measurements/1/peer").asText()).isEqualTo("kept");
-        JsonNode plain = report.at("/measurements/0/cost");
-        JsonNode kept = report.at("/measurements/1/cost");
+        JsonNode plain = costOf("throughline", report);
+        JsonNode kept = costOf("kept", report);
         assertThat(plain.at("/hits").asInt()).isPositive();
         assertThat(kept.at("/hits").asInt()).isGreaterThan(plain.at("/hits").asInt());
         assertThat(kept.at("/misses").asInt()).isLessThan(plain.at("/misses").asInt() / 3);
+    }
+
+    private static JsonNode costOf(String peer, JsonNode report) {
+        return report.at("/measurements")
+                .valueStream()
+                .filter(measured -> measured.at("/peer").asText().equals(peer))
+                .findFirst()
+                .orElseThrow()
+                .at("/cost");
     }
 
     @Test
