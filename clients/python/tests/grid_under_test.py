@@ -4,7 +4,8 @@ import json
 import os
 import signal
 import subprocess
-from contextlib import contextmanager
+import time
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Iterator
@@ -48,6 +49,7 @@ class GridUnderTest:
     def stalled(self, member: str) -> Iterator[None]:
         self._signal(member, signal.SIGSTOP)
         try:
+            _await_stopped(self.member_pids[member])
             yield
         finally:
             self._signal(member, signal.SIGCONT)
@@ -98,6 +100,23 @@ class GridUnderTest:
         for address in self.standby_addresses[shard]:
             with _connect(address, "postgres", _password(self.directory, "postgres")) as standby:
                 standby.execute(query)
+
+
+def _await_stopped(pid: int) -> None:
+    """Linux gives SIGSTOP to one thread, and the others go on answering calls until that one gets a processor."""
+    deadline = time.monotonic() + 60
+    while not (states := _thread_states(pid)) <= set("TtZX"):
+        assert time.monotonic() < deadline, f"process {pid} does not stop; its threads are in the states {states}"
+        time.sleep(0.002)
+
+
+def _thread_states(pid: int) -> set[str]:
+    """The set is empty on a system without /proc."""
+    states = set()
+    for thread in Path(f"/proc/{pid}/task").glob("*"):
+        with suppress(OSError):  # The thread has just ended.
+            states.add((thread / "stat").read_text(errors="replace").rpartition(") ")[2][0])
+    return states
 
 
 def _connect(address: str, user: str, password: str) -> psycopg.Connection:

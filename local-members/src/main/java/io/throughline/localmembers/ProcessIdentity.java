@@ -8,9 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Identifies a process by its pid and its start time, because the system reuses the pid of a process that has ended. A signal to a
@@ -19,6 +22,8 @@ import java.util.concurrent.TimeoutException;
  * @param started as the operating system tells it, in its own resolution (10 ms on Linux)
  */
 public record ProcessIdentity(long pid, Instant started) {
+
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
     /** @throws IllegalStateException if the process is gone */
     public static ProcessIdentity of(ProcessHandle process) {
@@ -43,9 +48,19 @@ public record ProcessIdentity(long pid, Instant started) {
         running().ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    /** SIGSTOP: it stands still, its connections stay open. */
+    /**
+     * SIGSTOP: it stands still, its connections stay open. Linux gives the signal to one thread, and the others run on until that one
+     * gets a processor. So this waits, for at most 10 s, until {@code /proc} shows no thread that still runs.
+     */
     public void pause() {
         signal("STOP");
+        long deadline = System.nanoTime() + STOP_WITHIN.toNanos();
+        while (isAlive()
+                && anyThreadRuns()
+                && System.nanoTime() - deadline < 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
+        }
     }
 
     /** SIGCONT: it goes on as if nothing had been. */
@@ -82,11 +97,26 @@ public record ProcessIdentity(long pid, Instant started) {
 
     /** A zombie has ended, but its parent has not reaped it. It stays for ever if the init process does not reap orphans. */
     private boolean isZombie() {
-        try {
-            String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-            return stat.startsWith(" Z", stat.lastIndexOf(')') + 1);
-        } catch (IOException e) {
+        return state(Path.of("/proc", Long.toString(pid))).equals("Z");
+    }
+
+    /** Whether a thread is running (R), sleeping (S) or waiting for the disk (D), and so has neither stopped nor ended. */
+    private boolean anyThreadRuns() {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.map(ProcessIdentity::state).anyMatch(Set.of("R", "S", "D")::contains);
+        } catch (IOException | UncheckedIOException e) {
             return false; // no such folder outside Linux, or just gone
+        }
+    }
+
+    /** The letter for the state of a process or thread, or an empty string where {@code /proc} has no such entry. */
+    private static String state(Path entry) {
+        try {
+            String stat = Files.readString(entry.resolve("stat"), StandardCharsets.ISO_8859_1);
+            int letter = stat.lastIndexOf(") ") + 2;
+            return letter < 2 ? "" : stat.substring(letter, letter + 1);
+        } catch (IOException e) {
+            return "";
         }
     }
 

@@ -57,8 +57,7 @@ class ProcessIdentityTest {
         assumeTrue(Files.exists(stat), "only Linux tells a process's state in /proc");
 
         identity.pause();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(Files.readString(stat)).contains(") T "));
+        assertThat(Files.readString(stat)).contains(") T ");
         assertThat(identity.isAlive()).isTrue();
 
         identity.resume();

@@ -21,6 +21,7 @@ public final class Postmaster {
 
     private static final Duration IMMEDIATE_STOP = Duration.ofSeconds(3);
     private static final Duration END = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofSeconds(3);
 
     private final String id;
     private final NodeFolder folder;
@@ -156,12 +157,29 @@ public final class Postmaster {
     /** Freezes the server and its children, as a machine that stalls does. */
     public void pause() {
         processes.signalPostmaster(Signal.STOP);
+        // A postmaster that has not stopped yet may be in the middle of making a child, which the next signal would
+        // miss.
+        awaitPaused(() -> processes.paused() || !processes.run());
         processes.signalAll(Signal.STOP);
     }
 
     /** Freezes some of the server's children. */
     public void pause(Set<Long> children) {
         processes.signal(Signal.STOP, children);
+        awaitPaused(() -> processes.allPaused(children));
+    }
+
+    /**
+     * A PostgreSQL process has one thread, so it runs none of its own code after SIGSTOP was sent. But Linux shows it as stopped only
+     * once it has had a processor, and {@link #resume} does nothing before that. Other systems do not show it at all.
+     */
+    private void awaitPaused(BooleanSupplier paused) {
+        Waiting waiting = new Waiting(PAUSE);
+        while (platform.linux() && !paused.getAsBoolean()) {
+            if (!waiting.goesOn()) {
+                return;
+            }
+        }
     }
 
     public void resume() {

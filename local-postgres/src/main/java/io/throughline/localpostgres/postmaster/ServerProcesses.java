@@ -48,6 +48,11 @@ public final class ServerProcesses {
         return all().stream().anyMatch(table::paused);
     }
 
+    /** Whether SIGSTOP holds all of them that are this folder's. */
+    boolean allPaused(Set<Long> pids) {
+        return all().stream().filter(pids::contains).allMatch(table::paused);
+    }
+
     void signalPostmaster(Signal signal) {
         postmaster().ifPresent(file -> signal.send(List.of(file.pid())));
     }
