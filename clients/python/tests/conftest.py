@@ -16,6 +16,8 @@ from counts import Counts
 from grid_under_test import GridUnderTest
 from shards import Shards
 
+PATIENT = {"cache-timeout": "30s", "overlay": "30s"}
+
 
 @pytest.fixture(scope="session")
 def grid() -> GridUnderTest:
@@ -58,6 +60,15 @@ def blobs(client: HazelcastClient) -> BlockingMap:
 @pytest.fixture(scope="session")
 def resilient(grid: GridUnderTest) -> Iterator[throughline.ResilientGrid]:
     with throughline.connect(grid.settings_file, grid.members) as resilient:
+        yield resilient
+
+
+@pytest.fixture(scope="session")
+def patient_grid(grid: GridUnderTest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[throughline.ResilientGrid]:
+    """It never gives up on a member just because the machine is busy, so other clients see each of its writes at once."""
+    file = tmp_path_factory.mktemp("patient") / "throughline.yaml"
+    file.write_text(changed_settings(grid, fallback=PATIENT))
+    with throughline.connect(file, grid.members) as resilient:
         yield resilient
 
 

@@ -2,7 +2,6 @@
 
 import asyncio
 import threading
-from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -11,7 +10,7 @@ from uuid import uuid4
 
 import pytest
 import throughline
-from conftest import Open, changed_settings, fresh_key
+from conftest import Open, fresh_key
 from grid_errors import GridError
 from grid_under_test import GridUnderTest
 from hazelcast import HazelcastClient
@@ -40,13 +39,9 @@ def objects(resilient: throughline.ResilientGrid) -> ResilientMap[Any]:
     return resilient.map("objects")
 
 
-@pytest.fixture(scope="module")
-def patient(grid: GridUnderTest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ResilientMap[Any]]:
-    """It never falls back just because the machine is busy."""
-    file = tmp_path_factory.mktemp("patient") / "throughline.yaml"
-    file.write_text(changed_settings(grid, fallback={"cache-timeout": "30s"}))
-    with throughline.connect(file, grid.members) as resilient:
-        yield resilient.map("objects")
+@pytest.fixture
+def patient(patient_grid: throughline.ResilientGrid) -> ResilientMap[Any]:
+    return patient_grid.map("objects")
 
 
 @pytest.fixture(scope="module")

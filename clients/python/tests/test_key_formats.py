@@ -13,7 +13,7 @@ from uuid import UUID, uuid4
 
 import pytest
 import throughline
-from conftest import Open
+from conftest import PATIENT, Open, changed_settings
 from grid_errors import GridError
 from grid_under_test import GridUnderTest
 from hazelcast import HazelcastClient
@@ -70,10 +70,12 @@ def eventually(condition: Callable[[], bool]) -> None:
 @every_map
 @pytest.mark.parametrize("int_type", [IntType.INT, IntType.LONG, IntType.VAR])
 def test_every_call_agrees_with_the_members_whatever_the_default_int_type(
-    grid: GridUnderTest, plain: BlockingMap, rows: Shards, name: str, int_type: int
+    grid: GridUnderTest, plain: BlockingMap, rows: Shards, name: str, int_type: int, tmp_path: Path
 ):
     keys = [*EDGE_KEYS[name], *(FRESH_KEY[name]() for _ in range(4))]
-    with throughline.connect(grid.settings_file, grid.members, default_int_type=int_type) as resilient:
+    file = tmp_path / "throughline.yaml"
+    file.write_text(changed_settings(grid, fallback=PATIENT))
+    with throughline.connect(file, grid.members, default_int_type=int_type) as resilient:
         map = resilient.map(name)
         key = FRESH_KEY[name]()
         eventually(lambda: map.put(key, "put") is ServedBy.CACHE)

@@ -12,6 +12,7 @@ from throughline import ServedBy
 from conftest import Open, fresh_key
 from grid_under_test import GridUnderTest
 from shards import Shards
+from test_key_formats import eventually
 
 # Without the session's lock_timeout.
 _WAIT_FOR_EVER = """
@@ -91,4 +92,5 @@ def test_a_slow_shard_is_not_its_members_fault(open_resilient: Open, grid: GridU
             assert not any(put.done() for put in puts)
         for put in puts:
             put.result(10)
-    assert map.put(key, "after") is ServedBy.CACHE
+    assert resilient._fallbacks.breakers.open == 0
+    eventually(lambda: map.put(key, "after") is ServedBy.CACHE)

@@ -65,11 +65,11 @@ def format(request: pytest.FixtureRequest) -> str:
 def each(
     request: pytest.FixtureRequest,
     format: str,
-    resilient: throughline.ResilientGrid,
+    patient_grid: throughline.ResilientGrid,
     loop: asyncio.AbstractEventLoop,
 ) -> MapUnderTest:
     blocking = request.param == "blocking"
-    map = resilient.map(format) if blocking else Awaited(resilient.async_map(format), loop)
+    map = patient_grid.map(format) if blocking else Awaited(patient_grid.async_map(format), loop)
     return MapUnderTest(format, map, request.getfixturevalue(format), *VALUES[format])
 
 
@@ -246,10 +246,10 @@ def test_an_operation_has_an_odd_id_where_a_condition_decides(each: MapUnderTest
 
 
 def test_a_direct_write_is_evicted_from_the_cache(
-    resilient: throughline.ResilientGrid, kv: BlockingMap, key: str
+    patient_grid: throughline.ResilientGrid, kv: BlockingMap, key: str
 ):
     kv.set(key, "cached")
-    assert resilient.map("kv").replace(key, "cached", "direct").applied
+    assert patient_grid.map("kv").replace(key, "cached", "direct").applied
     assert not is_held(kv, key)
     assert kv.get(key) == "direct"
 

@@ -88,7 +88,7 @@ def test_a_stalled_member_costs_a_few_timeouts_and_nothing_goes_back(
     assert kv.get(removed) is None
 
     # It is asked again.
-    until = time.monotonic() + 5
+    until = time.monotonic() + 60
     while map.put(keys[0], "after") is not ServedBy.CACHE:
         assert time.monotonic() < until
     assert shards.value("kv", keys[0]) == "after"

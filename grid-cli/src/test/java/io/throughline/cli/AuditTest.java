@@ -223,7 +223,13 @@ class AuditTest {
     @Test
     void a_standby_that_does_not_replay_is_said_to_be_behind() throws SQLException {
         map.put("audit-behind", "1");
-        String standby = host(where("audit-behind"), "standby");
+        // The role of a node is shown only with its row, which a standby replays after the put has returned.
+        JsonNode replayed = await().atMost(Duration.ofMinutes(3))
+                .pollInSameThread()
+                .until(
+                        () -> where("audit-behind"),
+                        found -> found.findValuesAsText("role").contains("standby"));
+        String standby = host(replayed, "standby");
         sql(standby, "SELECT pg_wal_replay_pause()");
         try {
             map.put("audit-behind", "2");

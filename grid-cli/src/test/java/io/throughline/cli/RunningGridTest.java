@@ -1,5 +1,6 @@
 package io.throughline.cli;
 
+import static io.throughline.cli.fixture.ForegroundUp.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +15,7 @@ import io.throughline.cli.folder.GridDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -170,8 +172,13 @@ class RunningGridTest {
         SharedGrid either = byConfig ? remote : grid;
         either.grid("put", "kv", "lost?", "here").expect(ExitCode.DONE);
 
-        JsonNode where =
-                either.grid("where", "lost?", "--json").expect(ExitCode.DONE).json();
+        // The put has waited for only one standby, and only until that one had the row on disk.
+        JsonNode where = soon().pollDelay(Duration.ZERO)
+                .until(
+                        () -> either.grid("where", "lost?", "--json")
+                                .expect(ExitCode.DONE)
+                                .json(),
+                        found -> !found.path("rows").findValuesAsText("present").contains("false"));
 
         assertThat(where.path("partition").asInt()).isBetween(0, 270);
         assertThat(where.path("owner").asText()).startsWith("member-");

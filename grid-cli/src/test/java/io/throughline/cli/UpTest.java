@@ -12,6 +12,7 @@ import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.SharedGrid;
+import io.throughline.cli.folder.FolderLock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -266,6 +267,8 @@ class UpTest {
     @Order(7)
     void down_after_a_killed_up_leaves_nothing_running() {
         ProcessHandle.of(up.status().path("upPid").asLong()).ifPresent(ProcessHandle::destroyForcibly);
+        // A process that is being killed loses its command line before its lock, and down would take it for a stranger.
+        soon().until(() -> FolderLock.holder(up.directory()).isEmpty());
         JsonNode status = up.status();
 
         assertThat(up.grid("down").expect(ExitCode.DONE).out()).contains("Stopped.");

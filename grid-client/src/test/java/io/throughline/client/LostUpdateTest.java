@@ -94,7 +94,8 @@ class LostUpdateTest {
 
     @Test
     void the_map_gives_up_an_attempt_and_what_another_client_put_since_stays() {
-        try (TestClient client = TestClient.of(grid).warmUp(grid)) {
+        try (TestClient client =
+                TestClient.of(grid, "fallback: {overlay: 60s}\n").warmUp(grid)) {
             String key = grid.freshKey();
             plain.set(key, "old");
             plain.lock(key);

@@ -32,10 +32,17 @@ class OverlayTest {
             assertThat(owner.get(key)).isEqualTo("old");
             assertThat(kv.get(key)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
 
+            long unlocked = System.nanoTime();
             owner.unlock(key);
             await().atMost(Duration.ofMinutes(1)).until(() -> "new".equals(owner.get(key)));
-            assertThat(kv.get(key)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
-            await().atMost(Duration.ofSeconds(5)).until(() -> kv.get(key).equals(new Reading<>("new", ServedBy.CACHE)));
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                Reading<String> reading = kv.get(key);
+                assertThat(reading.value()).isEqualTo("new");
+                return reading.servedBy() == ServedBy.CACHE;
+            });
+            assertThat(Duration.ofNanos(System.nanoTime() - unlocked))
+                    .as("the time until the cache served the key again")
+                    .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
         }
     }
 }

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedShards.class)
 class ShardConnectionsTest {
 
-    private static final ConnectionsConfig SHORT = new ConnectionsConfig(
-            4, Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1), Tls.PREFER, null);
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final ConnectionsConfig PATIENT = new ConnectionsConfig(4, MINUTE, MINUTE, MINUTE, Tls.PREFER, null);
 
     @Test
     void the_primary_is_found_wherever_it_stands_in_the_list(GridDatabase database) throws SQLException {
@@ -122,13 +122,13 @@ class ShardConnectionsTest {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             List<HostAndPort> hosts = new ArrayList<>(shard(database).hosts());
             hosts.add(0, new HostAndPort("127.0.0.1", silent.getLocalPort()));
-            DataSource primary = connections(database).primaryOf(new ShardConfig("shard-1", hosts));
+            ShardPrimary primary = connections(database).primaryOf(new ShardConfig("shard-1", hosts));
 
             assertThat(answer(primary, "SELECT 1")).isEqualTo("1");
-            long start = System.nanoTime();
-            assertThat(answer(primary, "SELECT 1")).isEqualTo("1");
 
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SHORT.connectTimeout());
+            assertThat(primary.host().port())
+                    .as("the host that the next search asks first")
+                    .isEqualTo(database.shards().shard("shard-1").primary().port());
         }
     }
 
@@ -136,7 +136,7 @@ class ShardConnectionsTest {
     void a_refused_login_keeps_nobody_else_out(GridDatabase database) throws SQLException {
         GridConfig config = database.config();
         DataSource stranger = new ShardConnections(
-                        database.name(), new Credentials("throughline", new Secret("wrong")), SHORT, "a test")
+                        database.name(), new Credentials("throughline", new Secret("wrong")), PATIENT, "a test")
                 .primaryOf(config.shards().get(0));
 
         assertThatThrownBy(stranger::getConnection)
@@ -154,7 +154,7 @@ class ShardConnectionsTest {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(file, "expired");
         DataSource primary = new ShardConnections(
-                        database.name(), new Credentials("throughline", PasswordFile.read(file)), SHORT, "a test")
+                        database.name(), new Credentials("throughline", PasswordFile.read(file)), PATIENT, "a test")
                 .primaryOf(shard(database));
         assertThatThrownBy(primary::getConnection).hasMessageContaining("password authentication failed");
 
@@ -170,7 +170,7 @@ class ShardConnectionsTest {
 
     private static ShardConnections connections(GridDatabase database) {
         return new ShardConnections(
-                database.name(), database.config().database().credentials(), SHORT, "a test");
+                database.name(), database.config().database().credentials(), PATIENT, "a test");
     }
 
     private static String answer(DataSource source, String query) throws SQLException {

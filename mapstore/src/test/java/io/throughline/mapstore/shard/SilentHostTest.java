@@ -146,7 +146,9 @@ class SilentHostTest {
                 .failsWithin(HALF_A_MINUTE)
                 .withThrowableThat()
                 .withCauseInstanceOf(SQLException.class);
-        try (Connection connection = connections.host(successor).getConnection()) {
+        // On a busy machine, a login that succeeds can take longer than a second.
+        ShardConnections patient = connections(limits(HALF_A_MINUTE, MINUTE, Tls.DISABLE));
+        try (Connection connection = patient.host(successor).getConnection()) {
             assertThat(connection.getNetworkTimeout()).isEqualTo(MINUTE.toMillis());
         }
     }

@@ -3,6 +3,7 @@ package io.throughline.mapstore.store;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -13,8 +14,10 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.SchemaMigration;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -97,8 +100,15 @@ class KeyFormatsTest {
         assertThat(map.getAll(entries.keySet())).isEqualTo(entries);
 
         map.evictAll();
-        map.loadAll(false);
-        assertThat(map.keySet()).isNotEmpty().isSubsetOf(entries.keySet());
+        // The entries may expire before the look at them.
+        Set<Long> loaded = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> {
+                            map.loadAll(false);
+                            return map.keySet();
+                        },
+                        keys -> !keys.isEmpty());
+        assertThat(loaded).isSubsetOf(entries.keySet());
     }
 
     @Test
