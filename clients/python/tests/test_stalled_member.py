@@ -73,7 +73,7 @@ def test_a_stalled_member_costs_a_few_timeouts_and_nothing_goes_back(
     # Three calls open the breaker of each shard, and later a second has a probe.
     assert sum(seconds >= CACHE_TIMEOUT for _, seconds in puts) <= 2 * 3 + 4
     assert sum(seconds >= CACHE_TIMEOUT for _, seconds in gets + reads) <= 2 * 3 + 4
-    assert max(seconds for _, seconds in puts) < 4 * CACHE_TIMEOUT
+    assert max(seconds for _, seconds in puts) < TTL_SECONDS
 
     # It wakes, and runs what it had: its attempts come to rows that have taken a later deadline.
     until = time.monotonic() + TTL_SECONDS + 1

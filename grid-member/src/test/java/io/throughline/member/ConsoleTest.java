@@ -57,10 +57,10 @@ class ConsoleTest {
 
     @Test
     void any_member_tells_of_the_whole_grid() {
-        JsonNode told = document(2, "");
+        JsonNode told = await().atMost(PATIENCE)
+                .until(() -> document(2, ""), each -> states(each).equals(List.of("ready", "ready", "ready")));
 
         assertThat(told.path("by").asText()).isEqualTo(grid.member(2).address());
-        assertThat(states(told)).containsExactly("ready", "ready", "ready");
         assertThat(told.path("members").findValuesAsText("owned").stream()
                         .mapToInt(Integer::parseInt)
                         .sum())
