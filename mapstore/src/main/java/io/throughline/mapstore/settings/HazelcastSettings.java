@@ -58,7 +58,7 @@ public final class HazelcastSettings {
         }
         PatternSettings.install(hazelcast, grid);
         for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
-            MapSettings.skipJsonMetadata(map.settings());
+            MapSettings.skipJsonMetadata(map.settings(), map.declaration());
             if (map.declaration().isSerialized()) {
                 MapSettings.keepSerialized(map.settings());
             }

@@ -6,6 +6,7 @@ import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
 import com.hazelcast.config.MetadataPolicy;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.WholeMapCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,10 +147,14 @@ final class MapSettings {
 
     /**
      * By default, the owner and each backup parse every JSON value and keep a tree of its fields, to speed up queries in memory. That tree
-     * can be larger than the value, and no limit of the heap counts it ({@code JsonMetadataMutationObserver}).
+     * can be larger than the value, and no limit of the heap counts it ({@code JsonMetadataMutationObserver}), so kept entries must not have
+     * it. Other maps keep it if their queries read memory. Without it, such a query takes a whole number beyond 64 bits for null, instead of
+     * failing ({@code AbstractJsonGetter}).
      */
-    static void skipJsonMetadata(MapConfig map) {
-        map.setMetadataPolicy(MetadataPolicy.OFF);
+    static void skipJsonMetadata(MapConfig map, GridMapConfig stored) {
+        if (stored.keepsEntries() || stored.wholeMapCalls() != WholeMapCalls.MEMORY) {
+            map.setMetadataPolicy(MetadataPolicy.OFF);
+        }
     }
 
     private void refuse(String key, Object value, String expected, String why) {

@@ -31,6 +31,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
 import io.throughline.mapstore.config.UndeclaredMaps;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.config.WriteConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -254,34 +255,49 @@ class HazelcastSettingsTest {
                 .hasSize(2);
     }
 
+    private static GridMapConfig kvWith(WholeMapCalls calls, Duration keepFor) {
+        GridMapConfig kv = GRID.maps().get(0);
+        return new GridMapConfig(
+                kv.name(),
+                kv.valueFormat(),
+                kv.schema(),
+                kv.maxValueBytes(),
+                kv.readFrom(),
+                kv.refreshAhead(),
+                kv.initialLoad(),
+                kv.keyFormat(),
+                null,
+                calls,
+                kv.entryTtl(),
+                null,
+                OutsideWrites.SEEN_AT_ONCE,
+                keepFor);
+    }
+
+    private static MetadataPolicy metadataOf(GridMapConfig map) {
+        Config config = new Config();
+        HazelcastSettings.complete(config, GRID.withMaps(List.of(map)));
+        return kv(config).getMetadataPolicy();
+    }
+
     @Test
-    void members_keep_no_json_metadata_because_the_heap_limits_cannot_count_it() {
-        assertThat(kv(completed()).getMetadataPolicy()).isEqualTo(MetadataPolicy.OFF);
+    void only_entries_that_are_queried_in_memory_and_are_not_kept_have_json_metadata() {
+        assertThat(metadataOf(kvWith(WholeMapCalls.MEMORY, Duration.ZERO))).isEqualTo(MetadataPolicy.CREATE_ON_UPDATE);
+        assertThat(metadataOf(kvWith(WholeMapCalls.MEMORY, Duration.ofHours(1))))
+                .isEqualTo(MetadataPolicy.OFF);
+        assertThat(metadataOf(kvWith(WholeMapCalls.STORED, Duration.ZERO))).isEqualTo(MetadataPolicy.OFF);
     }
 
     @Test
     void a_map_with_keep_for_refuses_max_idle_and_objects_in_memory() {
-        GridMapConfig plain = GRID.maps().get(0);
-        GridMapConfig kept = new GridMapConfig(
-                "kv",
-                plain.valueFormat(),
-                plain.schema(),
-                plain.maxValueBytes(),
-                plain.readFrom(),
-                plain.refreshAhead(),
-                plain.initialLoad(),
-                plain.keyFormat(),
-                null,
-                plain.wholeMapCalls(),
-                plain.entryTtl(),
-                null,
-                OutsideWrites.SEEN_AT_ONCE,
-                Duration.ofHours(1));
         MapConfig map = kv(completed()).setMaxIdleSeconds(3).setInMemoryFormat(InMemoryFormat.OBJECT);
+        Duration overlay = GRID.fallback().overlay();
 
-        assertThat(MapSettings.judge(map, plain, GRID.fallback().overlay()).unsafe())
+        assertThat(MapSettings.judge(map, kvWith(WholeMapCalls.MEMORY, Duration.ZERO), overlay)
+                        .unsafe())
                 .isEmpty();
-        assertThat(MapSettings.judge(map, kept, GRID.fallback().overlay()).unsafe())
+        assertThat(MapSettings.judge(map, kvWith(WholeMapCalls.MEMORY, Duration.ofHours(1)), overlay)
+                        .unsafe())
                 .anyMatch(reason -> reason.contains("max-idle-seconds"))
                 .anyMatch(reason -> reason.contains("in-memory-format"));
     }
