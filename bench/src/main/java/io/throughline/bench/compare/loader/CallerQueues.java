@@ -55,7 +55,7 @@ final class CallerQueues {
     double run() throws InterruptedException {
         long begin = System.nanoTime();
         for (int caller = 0; caller < callers; caller++) {
-            enqueue();
+            enqueue(true);
         }
         List<Callable<Object>> work = new ArrayList<>();
         for (int lane = 0; lane < lanes.size(); lane++) {
@@ -76,9 +76,10 @@ final class CallerQueues {
         return (endNanos - begin + overtimeNanos.sum() / (double) callers) / 1e9;
     }
 
-    private void enqueue() {
+    /** @param starting the first calls are made even if a short step is already over, so that no step measures nothing */
+    private void enqueue(boolean starting) {
         long now = System.nanoTime();
-        Call call = now - endNanos < 0 ? calls.next() : null;
+        Call call = starting || now - endNanos < 0 ? calls.next() : null;
         if (call == null) {
             overtimeNanos.add(now - endNanos);
             exhausted.set(true);
@@ -95,7 +96,7 @@ final class CallerQueues {
     private void work(int lane) {
         List<Waiting> taken = new ArrayList<>();
         try {
-            while (System.nanoTime() - endNanos < 0) {
+            for (boolean starting = true; starting || System.nanoTime() - endNanos < 0; starting = false) {
                 Waiting first = queues.get(lane).poll(10, TimeUnit.MILLISECONDS);
                 if (first == null && exhausted.get()) {
                     break;
@@ -105,7 +106,7 @@ final class CallerQueues {
                     queues.get(lane).drainTo(taken, lanes.get(lane).most() - 1);
                     perform(taken);
                     for (int answered = 0; answered < taken.size(); answered++) {
-                        enqueue();
+                        enqueue(false);
                     }
                     taken.clear();
                 }

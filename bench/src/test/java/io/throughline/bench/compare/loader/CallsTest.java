@@ -230,6 +230,17 @@ final class CallsTest {
     }
 
     @Test
+    void a_step_that_is_over_before_its_threads_start_still_measures_something() throws InterruptedException {
+        Calls calls = calls(Workload.PUT);
+
+        ExecutorService threads = Executors.newCachedThreadPool();
+        new CallerQueues(new Batching(), calls, 64, System.nanoTime(), threads).run();
+        threads.shutdown();
+
+        assertThat(calls.report(1, 0).operations()).isPositive();
+    }
+
+    @Test
     void a_rate_is_kept_and_latency_counts_from_when_an_operation_was_due() throws InterruptedException {
         Calls calls = calls(Workload.OPEN);
         // As if each had been due 50 ms before it could be sent.
