@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A short torture without faults finds each correction of a map operation that is taken out. */
 @Tag("faults")
+@Tag("sabotage")
 final class NoFaultsSabotageTest {
 
     /** Each one takes half a minute, so those of the timed keys are left to SabotageTrial. */
