@@ -11,6 +11,7 @@ import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.DirectOutcome;
 import io.throughline.mapstore.direct.DirectRead;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
+import io.throughline.mapstore.hazelcast.access.NearCopies;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Promises.</b> What this client wrote, it reads. What it was told is written survives the loss of any machine. Nothing
  * that it gave up on can overwrite what was acknowledged later. Other clients see what it wrote through the cache at once,
- * and what it wrote directly at the latest when the maps' time to live (5 s) has passed. This also holds on a
- * client with a Near Cache, because the resilient map never reads from it.
+ * and what it wrote directly at the latest when the maps' time to live (5 s) has passed. It reads from a
+ * Near Cache only after {@link io.throughline.mapstore.NearCaches#enable} or {@link io.throughline.mapstore.Throughline#nearCache}, and then
+ * sees the writes of others a little later.
  *
  * <p><b>Times.</b> An operation waits {@code fallback.cache-timeout} for the cache (250 ms), and {@code
  * fallback.direct-timeout} for the shard (15 s), which rides through a failover.
@@ -49,15 +51,21 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private final IMap<Object, Object> map;
     private final CacheReader cache;
+    private final @Nullable NearCopies near;
     private final DirectMap rows;
     private final RowObjects objects;
     private final Fallbacks fallbacks;
 
     ResilientKeyedMap(HazelcastInstance hazelcast, String name, DirectMap rows, Fallbacks fallbacks) {
         this.map = hazelcast.getMap(name);
-        this.cache = rows.hasSerializedValues() || rows.hasRecords()
-                ? CacheReader.ofSerialized(hazelcast, name)
-                : CacheReader.of(hazelcast, map);
+        this.near = NearCopies.of(hazelcast, map, fallbacks.config().overlay());
+        if (near != null) {
+            this.cache = near::load;
+        } else if (rows.hasSerializedValues() || rows.hasRecords()) {
+            this.cache = CacheReader.ofSerialized(hazelcast, name);
+        } else {
+            this.cache = CacheReader.of(hazelcast, map);
+        }
         this.objects = new RowObjects(rows, Serialization.of(hazelcast, map), fallbacks.deserializers());
         this.rows = rows;
         this.fallbacks = fallbacks;
@@ -212,14 +220,36 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<ServedBy> started(DirectOperation put, K key, Object stored) {
-        return measured(
-                Operation.PUT,
-                new ResilientPut(map, put, key, rows.inAttempt(stored), fallbacks).start(),
-                served -> served);
+        CompletableFuture<ServedBy> written =
+                new ResilientPut(map, put, key, rows.inAttempt(stored), fallbacks).start();
+        NearCopies copies = near;
+        if (copies != null) {
+            // Hazelcast drops the copy when it sends the put. If the put then waits for a lock, a get can bring the old
+            // value back.
+            written = written.whenComplete((served, failure) -> copies.drop(put.key()));
+        }
+        return measured(Operation.PUT, written, served -> served);
     }
 
     private CompletableFuture<Reading<V>> startGet(K key) {
-        return started(rows().read(objects.key(key)));
+        DirectRead read = rows().read(objects.key(key));
+        Reading<V> copy = nearCopy(read);
+        return copy == null ? started(read) : CompletableFuture.completedFuture(copy);
+    }
+
+    /** Returns null unless the Near Cache has the key and may answer for it. */
+    @SuppressWarnings("unchecked") // The caller has named the type of the map's values as V.
+    private @Nullable Reading<V> nearCopy(DirectRead read) {
+        if (near == null || fallbacks.overlay().has(map.getName(), read.key())) {
+            return null;
+        }
+        long begun = System.nanoTime();
+        NearCopies.Copy copy = near.find(read.key());
+        if (copy == null) {
+            return null;
+        }
+        fallbacks.meters().done(Operation.GET, begun, ServedBy.CACHE, null);
+        return new Reading<>((V) copy.value(), ServedBy.CACHE);
     }
 
     private CompletableFuture<Reading<V>> started(DirectRead read) {
@@ -292,7 +322,12 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private void add(SideBySide<K, Reading<V>> reads, K key) {
         DirectRead read = rows().read(objects.key(key));
-        reads.add(key, read.shard(), () -> started(read), read::refused);
+        Reading<V> copy = nearCopy(read);
+        if (copy == null) {
+            reads.add(key, read.shard(), () -> started(read), read::refused);
+        } else {
+            reads.addAnswered(key, copy);
+        }
     }
 
     private static <K, T> void addOrRefuse(SideBySide<K, T> operations, K key, Runnable add) {

@@ -50,6 +50,11 @@ final class SideBySide<K, T> {
         }
     }
 
+    /** One that need not be sent. */
+    void addAnswered(K key, T answer) {
+        results.putIfAbsent(key, CompletableFuture.completedFuture(answer));
+    }
+
     /** One that can't be sent. */
     void add(K key, RefusedException refused) {
         results.put(key, CompletableFuture.failedFuture(refused));

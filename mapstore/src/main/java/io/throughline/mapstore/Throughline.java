@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -68,6 +70,7 @@ public final class Throughline implements AutoCloseable {
     private final ShardQueries queries;
     private final JoinRefusal joinRefusal = new JoinRefusal();
     private final Termination termination = new Termination();
+    private final Set<String> nearCached = ConcurrentHashMap.newKeySet();
     private volatile @Nullable MemberStores stores;
 
     private Throughline(GridConfig config, CheckedGrid grid, MeterRegistry meters) {
@@ -161,6 +164,7 @@ public final class Throughline implements AutoCloseable {
      */
     public HazelcastInstance join(Config hazelcast) {
         try {
+            nearCached.forEach(map -> HazelcastSettings.addNearCache(hazelcast, map));
             HazelcastSettings.complete(hazelcast, config);
             HazelcastSettings.check(hazelcast, config);
             hazelcast.getUserContext().put(USER_CONTEXT_KEY, this);
@@ -186,6 +190,27 @@ public final class Throughline implements AutoCloseable {
      */
     public Throughline onFenced(Consumer<String> listener) {
         termination.addListener(listener);
+        return this;
+    }
+
+    /**
+     * Gives this member a Near Cache for a map. Call it before {@link #join}. It weakens the promise that a get returns the latest write,
+     * as {@link NearCaches} describes.
+     *
+     * @param map the name of one map of the grid, and not a pattern
+     * @throws GridConfigException if throughline.yaml has no such map. This object is then closed.
+     * @throws IllegalStateException if the member has started already
+     */
+    public Throughline nearCache(String map) {
+        if (stores != null) {
+            throw new IllegalStateException("the member has started already. Call nearCache before join");
+        }
+        if (map.contains("*") || config.map(map).isEmpty()) {
+            close();
+            throw new GridConfigException("this member cannot have a Near Cache for " + map + ": "
+                    + (map.contains("*") ? "a member takes no pattern, so name each map" : config.missing(map)));
+        }
+        nearCached.add(map);
         return this;
     }
 

@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.client.ResilientGrid;
+import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.Throughline;
 import java.nio.file.Path;
 import org.springframework.beans.factory.ObjectProvider;
@@ -60,10 +61,16 @@ public class ThroughlineAutoConfiguration {
         HazelcastVersion.check();
         Path file = properties.hazelcastSettings();
         return switch (properties.mode()) {
-            case MEMBER ->
-                throughline.getObject().join(memberSettings.getIfAvailable(() -> HazelcastFile.ofMember(file)));
-            case CLIENT ->
-                HazelcastClient.newHazelcastClient(clientSettings.getIfAvailable(() -> HazelcastFile.ofClient(file)));
+            case MEMBER -> {
+                Throughline grid = throughline.getObject();
+                properties.nearCache().forEach(grid::nearCache);
+                yield grid.join(memberSettings.getIfAvailable(() -> HazelcastFile.ofMember(file)));
+            }
+            case CLIENT -> {
+                ClientConfig settings = clientSettings.getIfAvailable(() -> HazelcastFile.ofClient(file));
+                properties.nearCache().forEach(map -> NearCaches.enable(settings, map));
+                yield HazelcastClient.newHazelcastClient(settings);
+            }
         };
     }
 

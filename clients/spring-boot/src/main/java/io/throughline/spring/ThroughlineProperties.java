@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -16,13 +17,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param hazelcastFile Path of Hazelcast's settings. By default hazelcast-client.yaml, or hazelcast.yaml of a member, beside
  *     throughline.yaml.
  * @param cache What Spring's cache annotations use.
+ * @param nearCache Maps whose gets a Near Cache in this application answers. The writes of others are then seen a little later. A client
+ *     may use * as a wildcard.
  */
 @ConfigurationProperties("throughline")
 public record ThroughlineProperties(
         @DefaultValue("client") Mode mode,
         @DefaultValue("config/throughline.yaml") Path file,
         @Nullable Path hazelcastFile,
-        @DefaultValue Cache cache) {
+        @DefaultValue Cache cache,
+        @DefaultValue List<String> nearCache) {
+
+    @ConstructorBinding
+    public ThroughlineProperties {}
+
+    public ThroughlineProperties(Mode mode, Path file, @Nullable Path hazelcastFile, Cache cache) {
+        this(mode, file, hazelcastFile, cache, List.of());
+    }
 
     /**
      * @param maps Maps of the grid that are caches of the same name for @Cacheable. A name may have * as a wildcard. None leaves the

@@ -117,6 +117,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Refuses putTransient on an undeclared map.",
             "The value is accepted, and stays in memory only."),
+    NEAR_CACHE_INVALIDATIONS(
+            Kind.CORRECTION,
+            LackedBy.ENTERPRISE,
+            "Tells Near Caches of every change at once, also if their own client or member has caused it.",
+            "A Near Cache serves an old value until its time to live is over."),
     STACKED_STORES(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,

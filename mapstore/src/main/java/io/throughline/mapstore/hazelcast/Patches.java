@@ -20,6 +20,7 @@ import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.JoinCheck;
 import io.throughline.mapstore.hazelcast.correction.MergeFilter;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
+import io.throughline.mapstore.hazelcast.correction.PromptInvalidator;
 import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
 import io.throughline.mapstore.hazelcast.feature.ClassAdvice;
 import io.throughline.mapstore.hazelcast.feature.GetCounts;
@@ -199,6 +200,7 @@ public final class Patches implements AutoCloseable {
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
                 OF_STORE_EXECUTOR);
+        states.install(() -> PromptInvalidator.putInto(engine, maps), Patch.NEAR_CACHE_INVALIDATIONS);
         states.install(PrematureDelete::link, Patch.CONDITIONAL_REMOVE);
         states.install(() -> ClassAdvice.putInto(engine.getNode()), Patch.CLASS_ADVICE);
         judgeSettings(settings);

@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.ExecutorConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
+import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.partition.strategy.DefaultPartitioningStrategy;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.spi.properties.ClusterProperty;
@@ -15,6 +16,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UndeclaredMaps;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
+import io.throughline.mapstore.internal.NearCacheRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +71,20 @@ public final class HazelcastSettings {
         setUnlessSet(hazelcast, ClusterProperty.PARTITION_COUNT.getName(), grid.partitions());
         LeaseSettings.complete(hazelcast, grid);
         SerializationFilters.complete(hazelcast, grid.allowedPackages());
+    }
+
+    /** Gives a map of the grid a Near Cache with the supported settings. To be called before {@link #complete}. */
+    public static void addNearCache(Config hazelcast, String map) {
+        String name = StringPartitioningStrategy.getBaseName(map);
+        if (!hazelcast.getMapConfigs().containsKey(name)) {
+            // Other maps may share the settings of a pattern.
+            MapConfig shared = hazelcast.getMapConfigOrNull(name);
+            hazelcast.addMapConfig(shared == null ? defaults(name) : new MapConfig(shared).setName(name));
+        }
+        MapConfig own = hazelcast.getMapConfig(name);
+        NearCacheConfig given = own.getNearCacheConfig();
+        own.setNearCacheConfig(
+                NearCacheRules.supported(given == null ? new NearCacheConfig(name).setCacheLocalEntries(true) : given));
     }
 
     static void setUnlessSet(Config hazelcast, String property, Object value) {

@@ -7,6 +7,7 @@ import com.hazelcast.config.MapStoreConfig;
 import com.hazelcast.config.MetadataPolicy;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.WholeMapCalls;
+import io.throughline.mapstore.internal.NearCacheRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,11 +86,8 @@ final class MapSettings {
 
     private void judgeReads() {
         if (map.getNearCacheConfig() != null) {
-            refuse(
-                    "near-cache",
-                    "set",
-                    "none",
-                    "its invalidations come late, so a read may miss an acknowledged write");
+            NearCacheRules.faults(map.getNearCacheConfig())
+                    .forEach(fault -> unsafe.add(prefix + "near-cache." + fault));
         }
         if (map.isReadBackupData()) {
             question("read-backup-data", true, "false", "a member may serve its backup of an entry that has moved on");

@@ -240,6 +240,7 @@ public final class MemberStores implements AutoCloseable {
                 .toList();
         expiryPurges.forEach(ExpiryPurge::start);
         this.memoryOnly = MemoryOnlyMaps.watch(member, config, meters);
+        NearCacheWatch.start(member, config.storedMaps(), meters);
     }
 
     private List<Integer> writablePartitions(MemberInternals member) {

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a key from the member that owns it, never from the client's Near Cache. Thread-safe.
  *
- * <p>A Near Cache can stay wrong for ever: it remembers that a key is absent, and a member sends no invalidation for a row that was
- * written straight to the shard. Hazelcast's API has no get that skips the Near Cache, so this class sends the request itself.
+ * <p>A Near Cache with settings of the application's own can stay wrong for ever, and {@link NearCopies} reads those with the supported
+ * settings. Hazelcast's API has no get that skips the Near Cache, so this class sends the request itself.
  */
 public interface CacheReader {
 
     CompletableFuture<Object> get(Object key);
 
     static CacheReader of(HazelcastInstance hazelcast, IMap<Object, Object> map) {
-        // Only a client can have a Near Cache: a member refuses to start with one on a map of the grid.
+        // A member with a Near Cache reads through NearCopies.
         if (hazelcast instanceof HazelcastClientProxy proxy && map instanceof NearCachedClientMapProxy) {
             HazelcastClientInstanceImpl client = proxy.client;
             return key -> fromOwner(client, map.getName(), key);

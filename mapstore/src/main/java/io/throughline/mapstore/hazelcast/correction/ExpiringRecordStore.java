@@ -216,16 +216,4 @@ final class ExpiringRecordStore extends GridRecordStore {
         mapEventPublisher.publishEvent(thisAddress, name, EntryEventType.EXPIRED, key, oldValue, null);
         invalidateNearCaches(key);
     }
-
-    private void invalidateNearCaches(Data key) {
-        if (mapContainer.hasInvalidationListener()) {
-            mapServiceContext
-                    .getMapNearCacheManager()
-                    .getInvalidator()
-                    .invalidateKey(
-                            key,
-                            name,
-                            mapServiceContext.getNodeEngine().getLocalMember().getUuid());
-        }
-    }
 }

@@ -56,9 +56,14 @@ final class ForgetOperation extends MapOperation implements MutatingOperation {
             if (value != null) {
                 mapEventPublisher.publishEvent(
                         getNodeEngine().getThisAddress(), name, EntryEventType.EVICTED, key, value, null);
+                if (!everything) {
+                    invalidateNearCache(key); // The record store does that for an absent key.
+                }
             }
         }
-        invalidateNearCache(keys);
+        if (everything && recordStore instanceof GridRecordStore store) {
+            store.invalidateNearCaches(null); // They may remember any key as absent.
+        }
     }
 
     /** The feed ends the partition's lease when it gets the failure as the answer. */

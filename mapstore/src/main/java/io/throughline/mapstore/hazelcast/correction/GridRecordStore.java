@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast.correction;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.logging.ILogger;
 import com.hazelcast.map.impl.MapContainer;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -363,6 +365,32 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
             getExpirySystem().add(key, now, now);
         }
         return record;
+    }
+
+    /**
+     * A key is evicted because its row has changed. Hazelcast tells Near Caches only if the entry was in memory, but they also remember
+     * that a key is absent.
+     */
+    @Override
+    public @Nullable Object evict(Data key, boolean backup) {
+        Object value = super.evict(key, backup);
+        if (value == null && !backup) {
+            invalidateNearCaches(key);
+        }
+        return value;
+    }
+
+    /** @param key null for all keys of the map, because Hazelcast has no invalidation for one partition */
+    void invalidateNearCaches(@Nullable Data key) {
+        if (mapContainer.hasInvalidationListener()) {
+            Invalidator invalidator = mapServiceContext.getMapNearCacheManager().getInvalidator();
+            UUID source = mapServiceContext.getNodeEngine().getLocalMember().getUuid();
+            if (key == null) {
+                invalidator.invalidateAllKeys(name, source);
+            } else {
+                invalidator.invalidateKey(key, name, source);
+            }
+        }
     }
 
     /** What ends a delete, once the row is gone. */

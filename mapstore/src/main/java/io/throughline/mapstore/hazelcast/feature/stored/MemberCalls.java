@@ -13,6 +13,7 @@ import com.hazelcast.map.impl.iterator.AbstractMapPartitionIterator;
 import com.hazelcast.map.impl.iterator.AbstractMapQueryPartitionIterator;
 import com.hazelcast.map.impl.iterator.MapEntriesWithCursor;
 import com.hazelcast.map.impl.proxy.MapProxyImpl;
+import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
 import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.map.impl.query.QueryResult;
 import com.hazelcast.map.impl.query.QueryResultRow;
@@ -54,7 +55,11 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
             @Override
             public DistributedObject createDistributedObject(String name, UUID source, boolean local) {
                 DistributedObject checked = hazelcasts.createDistributedObject(name, source, local);
-                return maps.test(name) ? new MemberCalls<>(name, service, engine, calls) : checked;
+                if (!maps.test(name)) {
+                    return checked;
+                }
+                MemberCalls<?, ?> own = new MemberCalls<>(name, service, engine, calls);
+                return checked instanceof NearCachedMapProxyImpl ? new NearCachedMemberCalls<>(own, engine) : own;
             }
 
             @Override

@@ -1,0 +1,118 @@
+package io.throughline.mapstore.hazelcast.access;
+
+import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
+import com.hazelcast.client.map.impl.nearcache.NearCachedClientMapProxy;
+import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.nearcache.NearCache;
+import com.hazelcast.internal.nearcache.NearCacheRecord;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.SerializationService;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
+import com.hazelcast.spi.impl.SerializationServiceSupport;
+import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.internal.NearCacheRules;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Near Cache of one map, for the resilient map, which shares it with the application's {@code IMap}. That proxy's own {@code
+ * getAsync} would not do, because it cannot tell a hit before a timeout has been set up for it. Thread-safe.
+ *
+ * <p><b>Invariant.</b> An answer becomes a copy only if the key was not invalidated since its get was sent. A get reserves the key first,
+ * and an invalidation removes the reservation. The copy's time to live also counts from the reservation.
+ */
+public final class NearCopies {
+
+    /** @param value deserialized, or null if the key is absent */
+    public record Copy(@Nullable Object value) {}
+
+    private final NearCache<Object, Object> copies;
+    private final SerializationService serialization;
+    private final CacheReader owners;
+
+    private NearCopies(HazelcastInstance hazelcast, String map, NearCache<Object, Object> copies) {
+        this.copies = copies;
+        this.serialization = ((SerializationServiceSupport) hazelcast).getSerializationService();
+        this.owners = CacheReader.ofSerialized(hazelcast, map);
+    }
+
+    /**
+     * Returns null unless the application has opted in. A client does that with a label, because earlier releases promised that the
+     * resilient map skips any Near Cache. They refused one on a member.
+     *
+     * @param overlay for how long the caller reads a key from its shard after it has written it there
+     * @throws GridConfigException if the Near Cache's settings are not supported
+     */
+    public static @Nullable NearCopies of(HazelcastInstance hazelcast, IMap<Object, Object> map, Duration overlay) {
+        String name = map.getName();
+        if (hazelcast instanceof HazelcastClientProxy client
+                && map instanceof NearCachedClientMapProxy<Object, Object> proxy
+                && NearCacheRules.isDeclared(client.getClientConfig().getLabels(), name)) {
+            check(name, client.getClientConfig().getNearCacheConfig(name), overlay);
+            return new NearCopies(hazelcast, name, proxy.getNearCache());
+        }
+        if (map instanceof NearCachedMapProxyImpl<Object, Object> proxy) {
+            check(name, hazelcast.getConfig().findMapConfig(name).getNearCacheConfig(), overlay);
+            return new NearCopies(hazelcast, name, proxy.getNearCache());
+        }
+        return null;
+    }
+
+    private static void check(String map, NearCacheConfig settings, Duration overlay) {
+        List<String> faults = new ArrayList<>(NearCacheRules.faults(settings));
+        if (faults.isEmpty() && settings.getTimeToLiveSeconds() > overlay.toSeconds()) {
+            faults.add("time-to-live-seconds is " + settings.getTimeToLiveSeconds()
+                    + " and should be at most fallback.overlay, which is " + overlay.toSeconds()
+                    + " s: an old copy could outlast this client's direct write");
+        }
+        if (!faults.isEmpty()) {
+            throw new GridConfigException(
+                    "the resilient map cannot use the Near Cache of " + map + ": " + String.join("; ", faults));
+        }
+    }
+
+    /** Returns null on a miss. It deserializes the value and may wait for a Compact schema, so call it on the application's thread. */
+    public @Nullable Copy find(Object key) {
+        Object value;
+        try {
+            value = copies.get(serialization.toData(key));
+        } catch (RuntimeException unreadable) {
+            return null; // The ordinary read meets the same value, and reports the failure.
+        }
+        return value == null ? null : new Copy(value == NearCache.CACHED_AS_NULL ? null : value);
+    }
+
+    /** Asks the key's owner as {@link CacheReader#ofSerialized} does, and keeps a copy of the answer. */
+    public CompletableFuture<Object> load(Object key) {
+        Data data = serialization.toData(key);
+        long reservation = copies.tryReserveForUpdate(data, data, NearCache.UpdateSemantic.READ_UPDATE);
+        if (reservation == NearCacheRecord.NOT_RESERVED) {
+            return owners.get(data);
+        }
+        try {
+            return owners.get(data)
+                    .whenCompleteAsync((value, failure) -> keep(data, reservation, value, failure), Runnable::run);
+        } catch (RuntimeException notSent) {
+            copies.invalidate(data);
+            throw notSent;
+        }
+    }
+
+    private void keep(Data key, long reservation, @Nullable Object value, @Nullable Throwable failure) {
+        if (failure == null) {
+            copies.tryPublishReserved(
+                    key, value == null ? null : Serialization.forHazelcast(value), reservation, false);
+        } else {
+            copies.invalidate(key); // A reservation never expires.
+        }
+    }
+
+    public void drop(Object key) {
+        copies.invalidate(serialization.toData(key));
+    }
+}
