@@ -41,7 +41,7 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
     /** What Hazelcast keeps for a request beside its bytes: the task, the invocation, the operation and its steps. */
     private static final int BYTES_BESIDE_REQUEST = 1 << 10;
 
-    /** The client's heartbeats wait behind a request, and the client closes a connection that is silent for 8 s. */
+    /** All later requests of the client wait behind a request, also those for other shards. */
     private static final long LONGEST_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ClientGates gates;
@@ -86,6 +86,12 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
         src.put(decoder.src());
         decoder.dst(this::decoded);
         of.addCloseListener(closed -> giveAllBack());
+    }
+
+    /** May be called by any thread. Returns false once the connection is closed. */
+    boolean keepAlive() {
+        KeepAlive.sendIfDue(connection, waitsFor != null);
+        return connection.isAlive();
     }
 
     @Override

@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +36,7 @@ final class ClientGates {
     private final Overloads overloads;
     private final Counter pauses;
     private final List<Allowance> allowances = new ArrayList<>();
+    private final Queue<ClientGate> gates = new ConcurrentLinkedQueue<>();
     private final OfShard[] byPartition;
     private final OfShard withoutPartition;
     private final Allowance transactions;
@@ -96,7 +99,9 @@ final class ClientGates {
                     [0];
             if (!(first instanceof ClientGate)) {
                 ClientMessageDecoder decoder = (ClientMessageDecoder) first;
-                new ClientGate(this, connection, outboxes.open(connection, channel), decoder).takeOver(channel);
+                ClientGate gate = new ClientGate(this, connection, outboxes.open(connection, channel), decoder);
+                gate.takeOver(channel);
+                gates.add(gate);
             }
         } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
             whenBroken.accept(unknown);
@@ -133,6 +138,7 @@ final class ClientGates {
     void check(boolean entriesFillHeap) {
         writesBlocked = entriesFillHeap;
         allowances.forEach(Allowance::wakeWaiters);
+        gates.removeIf(gate -> !gate.keepAlive());
     }
 
     long held() {
