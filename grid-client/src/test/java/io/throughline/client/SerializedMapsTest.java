@@ -2,6 +2,7 @@ package io.throughline.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -16,6 +17,7 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.partition.PartitionAware;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
@@ -115,6 +117,7 @@ class SerializedMapsTest {
                           orders: {key-format: any, value-format: any}
                           routed: {key-format: any, value-format: any}
                           intercepted: {value-format: any}
+                          near: {key-format: any, value-format: any}
                           customers:
                             table: customers
                             shard: shard-2
@@ -132,10 +135,13 @@ class SerializedMapsTest {
         config.getMapConfig("routed")
                 .setTimeToLiveSeconds(5)
                 .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
-        member = Throughline.open(settings, new SimpleMeterRegistry()).join(config);
+        member = Throughline.open(settings, new SimpleMeterRegistry())
+                .nearCache("near")
+                .join(config);
         ClientConfig clientConfig = new ClientConfig()
                 .setClusterName(config.getClusterName())
                 .addNearCacheConfig(new NearCacheConfig("orders"));
+        NearCaches.enable(clientConfig, "near");
         clientConfig
                 .getNetworkConfig()
                 .addAddress("127.0.0.1:"
@@ -150,6 +156,26 @@ class SerializedMapsTest {
         client.shutdown();
         member.shutdown();
         SHARDS.forEach(shard -> shared.sql(shard).update("DROP DATABASE serialized WITH (FORCE)"));
+    }
+
+    @Test
+    void near_caches_of_a_client_and_a_member_hold_objects() {
+        OrderKey key = new OrderKey(7, 1);
+        try (ResilientGrid embedded = ResilientGrid.open(member, settings, new SimpleMeterRegistry())) {
+            for (ResilientGrid each : List.of(grid, embedded)) {
+                ResilientKeyedMap<OrderKey, Order> near = each.map("near", OrderKey.class);
+                IMap<OrderKey, Order> plain = (each.equals(grid) ? client : member).getMap("near");
+                Order order = new Order(each.toString(), 1);
+
+                near.put(key, order);
+
+                await().atMost(Duration.ofSeconds(30)).until(() -> {
+                    assertThat(near.get(key).value()).isEqualTo(order);
+                    return plain.getLocalMapStats().getNearCacheStats().getHits() > 0;
+                });
+                assertThat(plain.get(key)).isEqualTo(order);
+            }
+        }
     }
 
     /** A direct write that went to another shard than the member's would not be found by the member. */

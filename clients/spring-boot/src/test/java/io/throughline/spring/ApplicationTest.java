@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientMap;
 import io.throughline.spring.Prices.Country;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,8 +39,8 @@ class ApplicationTest {
     static class ClientApplication {}
 
     private final GridOfOne grid = new GridOfOne();
-    private final ConfigurableApplicationContext application =
-            grid.run(ClientApplication.class, "--throughline.cache.maps=words,prices,numbered");
+    private final ConfigurableApplicationContext application = grid.run(
+            ClientApplication.class, "--throughline.cache.maps=words,prices,numbered", "--throughline.near-cache=near");
     private final Prices prices = application.getBean(Prices.class);
 
     ApplicationTest() throws IOException {}
@@ -54,6 +57,18 @@ class ApplicationTest {
         HazelcastInstance member = grid.member().getBean(HazelcastInstance.class);
         assertThat(member.getMap("words").get("hello")).isEqualTo("world");
         assertThat(member).isNotSameAs(application.getBean(HazelcastInstance.class));
+    }
+
+    @Test
+    void one_property_turns_on_the_near_cache_of_a_client_and_of_a_member() {
+        for (ConfigurableApplicationContext each : List.of(application, grid.member())) {
+            ResilientMap<String> near = each.getBean(ResilientGrid.class).map("near");
+            IMap<String, String> plain = each.getBean(HazelcastInstance.class).getMap("near");
+
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> near.get("absent").value() == null
+                            && plain.getLocalMapStats().getNearCacheStats().getHits() > 0);
+        }
     }
 
     @Test

@@ -44,6 +44,7 @@ final class GridOfOne implements AutoCloseable {
                 maps:
                   words: {value-format: text}
                   numbered: {key-format: long, value-format: text}
+                  near: {value-format: text}
                   prices: {value-format: json}
                   "codes-*": {value-format: json, entry-ttl: row, whole-map-calls: stored, schema: codes}
                   "trips-*": {key-format: any, value-format: any}
@@ -56,7 +57,7 @@ final class GridOfOne implements AutoCloseable {
                 folder.resolve("hazelcast.yaml"),
                 HazelcastYaml.forMembers(members, throughlineYaml).replace("port: 5701", "port: " + PORT));
         Files.writeString(folder.resolve("hazelcast-client.yaml"), HazelcastYaml.forClientsOf(members));
-        member = run(MemberApplication.class, "--throughline.mode=member");
+        member = run(MemberApplication.class, "--throughline.mode=member", "--throughline.near-cache=near");
     }
 
     private Path throughlineYaml() {

@@ -176,7 +176,7 @@ class HazelcastSettingsTest {
                 unsafe(
                         "map.kv.time-to-live-seconds is 6 and should be at most fallback.overlay",
                         c -> kv(c).setTimeToLiveSeconds(6)),
-                unsafe("map.kv.near-cache", c -> kv(c).setNearCacheConfig(new NearCacheConfig())),
+                unsafe("map.kv.near-cache.time-to-live-seconds", c -> kv(c).setNearCacheConfig(new NearCacheConfig())),
                 unsafe(
                         "map.kv.partition-strategy",
                         c -> kv(c).setPartitioningStrategyConfig(new PartitioningStrategyConfig("x.Y"))),

@@ -83,11 +83,10 @@ class EntryTtlTest {
                 database,
                 2,
                 yaml -> PATIENCE + yaml + MAPS,
-                config -> config.setProperty("hazelcast.map.invalidation.batch.enabled", "false")
-                        .addMapConfig(new MapConfig("carts-*")
-                                .setTimeToLiveSeconds(2)
-                                .setBackupCount(2)
-                                .setReadBackupData(true)));
+                config -> config.addMapConfig(new MapConfig("carts-*")
+                        .setTimeToLiveSeconds(2)
+                        .setBackupCount(2)
+                        .setReadBackupData(true)));
         grid.awaitSafe();
         client = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("carts-heard")));
         codes = client.getMap("codes");

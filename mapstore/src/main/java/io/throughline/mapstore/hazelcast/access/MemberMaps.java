@@ -70,11 +70,13 @@ public final class MemberMaps {
         return context().getLocalMapStatsProvider().createLocalMapStats(map);
     }
 
-    /** Returns whether an application has added settings for this map at run time. */
+    /**
+     * Returns whether an application has added settings for this map at run time. A member that shuts down creates each near-cached map
+     * once more, when its services are gone already (5.7.0, {@code MapService.onDeregister}).
+     */
     public boolean hasDynamicSettings(String map) {
-        return engine.<ConfigurationService>getService(ConfigurationService.SERVICE_NAME)
-                        .findMapConfig(map)
-                != null;
+        ConfigurationService settings = engine.getServiceOrNull(ConfigurationService.SERVICE_NAME);
+        return settings != null && settings.findMapConfig(map) != null;
     }
 
     /** Hazelcast's estimate for the entries and backup copies of all maps on this member. */

@@ -1,0 +1,151 @@
+package io.throughline.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import com.hazelcast.nearcache.NearCacheStats;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.NearCaches;
+import io.throughline.member.SharedGrid;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The resilient map on a client for which {@link NearCaches#enable} was called. */
+@ExtendWith(SharedGrid.Once.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class EnabledNearCacheTest {
+
+    private SharedGrid grid;
+    private HazelcastInstance hazelcast;
+    private ResilientGrid resilient;
+    private ResilientMap<String> kv;
+
+    @BeforeAll
+    void open(SharedGrid sharedGrid) {
+        grid = sharedGrid;
+        ClientConfig config = grid.clientConfig();
+        NearCaches.enable(config, "k*");
+        NearCaches.enable(config, "blobs").setTimeToLiveSeconds(0);
+        hazelcast = HazelcastClient.newHazelcastClient(config);
+        resilient = open("fallback: {cache-timeout: 5s}\n");
+        kv = resilient.map("kv");
+    }
+
+    private ResilientGrid open(String settings) {
+        return ResilientGrid.open(hazelcast, TestClient.settings(grid, settings), new SimpleMeterRegistry());
+    }
+
+    @AfterAll
+    void close() {
+        resilient.close();
+        hazelcast.shutdown();
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(30));
+    }
+
+    private NearCacheStats statistics() {
+        return hazelcast.getMap("kv").getLocalMapStats().getNearCacheStats();
+    }
+
+    private String nearCached(@Nullable String value) {
+        String key = grid.freshKey();
+        if (value != null) {
+            kv.put(key, value);
+        }
+        long hits = statistics().getHits();
+        soon().until(() ->
+                kv.get(key).servedBy() == ServedBy.CACHE && statistics().getHits() > hits);
+        assertThat(kv.get(key).value()).isEqualTo(value);
+        return key;
+    }
+
+    @Test
+    void many_keys_are_read_from_copies_and_from_owners_in_their_order() {
+        String uncopied = grid.freshKey();
+        kv.put(uncopied, "far");
+
+        soon().untilAsserted(() -> {
+            List<String> keys = List.of(nearCached("near"), uncopied, nearCached(null));
+            long hits = statistics().getHits();
+
+            assertThat(kv.getAll(keys).values()).extracting(Reading::value).containsExactly("near", "far", null);
+            assertThat(statistics().getHits()).isGreaterThanOrEqualTo(hits + 2);
+        });
+    }
+
+    @Test
+    void its_own_direct_writes_are_read_at_once() {
+        String created = nearCached(null);
+        String removed = nearCached("old");
+
+        kv.putIfAbsent(created, "new");
+        assertThat(kv.get(created)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
+        kv.remove(removed);
+        assertThat(kv.get(removed).value()).isNull();
+    }
+
+    @Test
+    void its_own_puts_are_read_at_once_while_another_thread_reads_the_key() {
+        String key = nearCached("0");
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> {
+            while (!done.get()) {
+                kv.get(key);
+                Thread.onSpinWait();
+            }
+        });
+        try {
+            for (int version = 1; version <= 200; version++) {
+                kv.put(key, "" + version);
+                assertThat(kv.get(key).value()).isEqualTo("" + version);
+            }
+        } finally {
+            done.set(true);
+        }
+        reader.join();
+    }
+
+    @Test
+    void a_change_without_an_invalidation_is_seen_when_the_copy_expires() {
+        String key = nearCached(null);
+        IMap<String, String> other = grid.client().getMap("kv");
+        long expirations = statistics().getExpirations();
+        int partition = hazelcast.getPartitionService().getPartition(key).getPartitionId();
+
+        grid.sql(grid.shardOf(key))
+                .update("INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('%s', %d, 'new', now())"
+                        .formatted(key, partition));
+
+        soon().until(() -> "new".equals(kv.get(key).value()));
+        assertThat(statistics().getExpirations()).isGreaterThan(expirations);
+        other.set(key, "newer");
+        soon().until(() -> "newer".equals(kv.get(key).value()));
+    }
+
+    @Test
+    void settings_that_break_a_promise_are_refused() {
+        assertThatThrownBy(() -> resilient.map("blobs"))
+                .isInstanceOf(GridConfigException.class)
+                .hasMessageContaining("Near Cache of blobs: time-to-live-seconds is 0 and should be 1 to 5");
+        try (ResilientGrid brief = open("fallback: {overlay: 2s}\n")) {
+            assertThatThrownBy(() -> brief.map("kv")).hasMessageContaining("at most fallback.overlay, which is 2 s");
+        }
+    }
+}
