@@ -9,6 +9,7 @@ import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.nearcache.NearCacheStats;
+import com.hazelcast.topic.ITopic;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.NearCaches;
@@ -16,7 +17,6 @@ import io.throughline.member.SharedGrid;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -38,11 +38,11 @@ class EnabledNearCacheTest {
     @BeforeAll
     void open(SharedGrid sharedGrid) {
         grid = sharedGrid;
-        ClientConfig config = grid.clientConfig();
+        ClientConfig config = grid.clientConfig().setProperty("hazelcast.client.event.thread.count", "1");
         NearCaches.enable(config, "k*");
         NearCaches.enable(config, "blobs").setTimeToLiveSeconds(0);
         hazelcast = HazelcastClient.newHazelcastClient(config);
-        resilient = open("fallback: {cache-timeout: 5s}\n");
+        resilient = open("fallback: {cache-timeout: 5s, overlay: 60s}\n");
         kv = resilient.map("kv");
     }
 
@@ -96,30 +96,40 @@ class EnabledNearCacheTest {
         String removed = nearCached("old");
 
         kv.putIfAbsent(created, "new");
-        assertThat(kv.get(created)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
+        long hits = statistics().getHits();
+        soon().until(() ->
+                hazelcast.getMap("kv").get(created) != null && statistics().getHits() > hits);
+        assertThat(kv.get(created))
+                .as("the overlay comes before a copy that the IMap has made")
+                .isEqualTo(new Reading<>("new", ServedBy.SHARD));
         kv.remove(removed);
         assertThat(kv.get(removed).value()).isNull();
     }
 
     @Test
-    void its_own_puts_are_read_at_once_while_another_thread_reads_the_key() {
-        String key = nearCached("0");
-        AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> {
-            while (!done.get()) {
-                kv.get(key);
-                Thread.onSpinWait();
-            }
+    void its_own_put_is_read_at_once_when_a_get_has_passed_it_and_invalidations_are_late() {
+        String key = nearCached("old");
+        IMap<String, String> other = grid.client().getMap("kv");
+        CompletableFuture<Void> eventThreadWaits = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        ITopic<String> topic = hazelcast.getTopic("blocking");
+        topic.addMessageListener(message -> {
+            eventThreadWaits.complete(null);
+            released.join();
         });
+        topic.publish("wait");
+        eventThreadWaits.join();
         try {
-            for (int version = 1; version <= 200; version++) {
-                kv.put(key, "" + version);
-                assertThat(kv.get(key).value()).isEqualTo("" + version);
-            }
+            other.lock(key);
+            CompletableFuture<ServedBy> put = kv.putAsync(key, "new").toCompletableFuture();
+            kv.get(key);
+            other.unlock(key);
+            put.join();
+
+            assertThat(kv.get(key).value()).isEqualTo("new");
         } finally {
-            done.set(true);
+            released.complete(null);
         }
-        reader.join();
     }
 
     @Test
