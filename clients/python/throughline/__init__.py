@@ -8,6 +8,7 @@
 from throughline.aio import AsyncResilientMap
 from throughline.errors import RefusedError, SettingsError, ThroughlineError, UnknownOutcomeError
 from throughline.grid import SERIALIZERS, ResilientGrid, connect
+from throughline.near_cache import near_cache_options
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.resilient_map import ResilientMap
 
@@ -25,4 +26,5 @@ __all__ = [
     "ThroughlineError",
     "UnknownOutcomeError",
     "connect",
+    "near_cache_options",
 ]

@@ -1,38 +1,75 @@
 """A map's cache, as the resilient map uses it."""
 
+from __future__ import annotations
+
 from typing import Any
 
 from hazelcast.future import Future
 from hazelcast.proxy.map import Map
+from hazelcast.serialization.data import Data
 
 from throughline.conversions import Conversions
-from throughline.rows import Key
+from throughline.near_copies import Copy, NearCopies
+from throughline.outcomes import Reading, ServedBy
+from throughline.rows import InvalidRow, Key
 
 
 class Cache:
     """Sends each key to its member in the form that the map's key-format has there. Thread-safe.
 
-    Reads skip the Near Cache, because it can stay wrong for ever: it remembers that a key is absent, and a member sends no
-    invalidation for a row that was written straight to the shard. Writes and evictions use the application's own proxy, so
-    that they drop the key from its Near Cache.
+    Reads skip a Near Cache that the client has not declared, because it can stay wrong for ever. Writes and evictions use the
+    application's own proxy, so that they drop the key from any Near Cache.
     """
 
-    def __init__(self, proxy: "Map[Any, Any]", conversions: Conversions):
+    def __init__(self, proxy: Map[Any, Any], conversions: Conversions, near: NearCopies | None):
         self.name = proxy.name
         self._proxy = proxy
         self._keys = conversions.keys
+        self._from_cache = conversions.from_cache
+        self._near = near
         # Hazelcast's API has no get that skips the Near Cache, so this is a second proxy of the same map that has none.
         self._owners: Map[Any, Any] = Map(proxy.service_name, proxy.name, proxy._context)  # type: ignore[no-untyped-call]
         # A value that this client cannot deserialize then fails with InvalidRow, and is not mistaken for a member's failure.
-        self._owners._to_object = conversions.from_cache
+        self._owners._to_object = self._from_cache if near is None else lambda data: (data, self._from_cache(data))
 
-    def get(self, key: Key) -> "Future[Any]":
-        return self._owners.get(self._keys.cached(key))
+    def near_copy(self, key: Key) -> Reading[Any] | None:
+        """Returns None unless the Near Cache has the key."""
+        copy = None if self._near is None else self._near.find(self._serialized(key))
+        if copy is None:
+            return None
+        try:
+            return Reading(self._from_cache(copy.value), ServedBy.CACHE)
+        except InvalidRow:
+            return None  # The ordinary read meets the same value, and reports the failure.
 
-    def set(self, key: Key, value: Any, ttl_millis: int) -> "Future[None]":
+    def get(self, key: Key) -> Future[Any]:
+        """Asks the key's owner."""
+        if self._near is None:
+            return self._owners.get(self._keys.cached(key))
+        serialized = self._serialized(key)
+        reservation = self._near.reserve(serialized)
+        return self._owners.get(serialized).continue_with(_keep, reservation)
+
+    def set(self, key: Key, value: Any, ttl_millis: int) -> Future[None]:
         # Hazelcast's client multiplies the seconds by 1,000 and cuts the fraction off, which would make 1.001 s into 1,000 ms.
         ttl = (ttl_millis + 0.5) / 1000 if ttl_millis else None
-        return self._proxy.set(self._keys.cached(key), value, ttl)  # type: ignore[arg-type]
+        written = self._proxy.set(self._keys.cached(key), value, ttl)  # type: ignore[arg-type]
+        return written if self._near is None else written.continue_with(self._drop, key)
 
-    def evict(self, key: Key) -> "Future[bool]":
+    def _drop(self, written: Future[None], key: Key) -> None:
+        """Hazelcast drops the copy when it sends the put, but a get can bring the old value back until the put is done."""
+        self._proxy._invalidate_cache(self._serialized(key))  # type: ignore[attr-defined]
+        written.result()
+
+    def evict(self, key: Key) -> Future[bool]:
         return self._proxy.evict(self._keys.cached(key))
+
+    def _serialized(self, key: Key) -> Data:
+        serialized: Data = self._proxy._to_data(self._keys.cached(key))
+        return serialized
+
+
+def _keep(answer: Future[tuple[Data | None, Any]], reservation: Copy) -> Any:
+    serialized, value = answer.result()
+    reservation.fill(serialized)
+    return value

@@ -15,6 +15,7 @@ from throughline.errors import SettingsError
 from throughline.fallback_reports import FallbackReports
 from throughline.fallbacks import Fallbacks
 from throughline.map_operations import MapOperations
+from throughline.near_cache import near_cache_options
 from throughline.resilient_map import ResilientMap
 from throughline.serialization import Serialization
 from throughline.settings import Settings
@@ -33,6 +34,7 @@ def connect(
     cluster_members: Sequence[str],
     cluster_name: str = "throughline",
     registry: "Optional[CollectorRegistry]" = None,
+    near_cached_maps: Sequence[str] = (),
     **hazelcast_options: Any,
 ) -> "ResilientGrid":
     """Makes a Hazelcast client as config/hazelcast-client.yaml has it, and opens the grid with it.
@@ -40,6 +42,9 @@ def connect(
     Takes the members' own throughline.yaml, the addresses of one member or more, and whatever else a HazelcastClient does.
     Waits until it has reached a member. Raises SettingsError. In a registry of prometheus_client, such as its REGISTRY, it
     registers its metrics.
+
+    The maps in near_cached_maps get a Near Cache, so this client sees the writes of others to them a little later
+    (:func:`near_cache_options`).
     """
     settings = Settings.read(throughline_yaml)
     owners = owners_of_partitions(settings)
@@ -49,7 +54,7 @@ def connect(
         "heartbeat_interval": 1,
         "heartbeat_timeout": 8,
         "connection_timeout": 2,
-        **hazelcast_options,
+        **near_cache_options(near_cached_maps, **hazelcast_options),
     }
     serializers = {**options.pop("custom_serializers", {}), **SERIALIZERS}
     client = HazelcastClient(
@@ -134,7 +139,7 @@ class ResilientGrid:
         return self._client
 
     def map(self, name: str) -> ResilientMap[Any]:
-        """Raises SettingsError for a map that throughline.yaml doesn't declare.
+        """Raises SettingsError for a map that throughline.yaml doesn't declare, or whose declared Near Cache is not supported.
 
         The first call for a map of a pattern waits for a member, which creates the map. The first call for a map on a table
         of yours also asks its shard for the table's columns.

@@ -19,6 +19,7 @@ from throughline.copies import DirectWrite
 from throughline.errors import RefusedError
 from throughline.fallbacks import Fallbacks, Route
 from throughline.invalidations import Invalidations
+from throughline.near_copies import NearCopies
 from throughline.operation import Verb, named
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.overlay import Overlay
@@ -50,7 +51,7 @@ class MapOperations(Generic[V]):
         self.serialization = serialization
         self._conversions = Conversions(settings, serialization)
         self._stored = StoredValues(self._conversions, serialization, fallbacks.shards.values())
-        self._cache = Cache(proxy, self._conversions)
+        self._cache = Cache(proxy, self._conversions, NearCopies.of(proxy, fallbacks.settings.overlay))
         self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic)
         fallbacks.overlays.append(self._overlay)
         self.timings = fallbacks.timings

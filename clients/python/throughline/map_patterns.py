@@ -25,9 +25,9 @@ class MapPatterns:
     def winner(self, name: str) -> str | None:
         """Returns the longest pattern that matches the name, unless the name is excluded."""
         base = name.partition("@")[0]
-        if any(_matches(excluded, base) for excluded in (_HAZELCASTS_OWN, *self.excluded)):
+        if any(matches(excluded, base) for excluded in (_HAZELCASTS_OWN, *self.excluded)):
             return None
-        return max((pattern for pattern in self.patterns if _matches(pattern, base)), key=len, default=None)
+        return max((pattern for pattern in self.patterns if matches(pattern, base)), key=len, default=None)
 
 
 def is_storable(name: str) -> bool:
@@ -42,9 +42,9 @@ def tie(one: str, other: str) -> bool:
     """Returns whether some name matches both patterns, and neither wins."""
     (prefix, _, suffix), (other_prefix, _, other_suffix) = one.partition("*"), other.partition("*")
     name = max(prefix, other_prefix, key=len) + max(suffix, other_suffix, key=len)
-    return len(one) == len(other) and _matches(one, name) and _matches(other, name)
+    return len(one) == len(other) and matches(one, name) and matches(other, name)
 
 
-def _matches(pattern: str, name: str) -> bool:
+def matches(pattern: str, name: str) -> bool:
     prefix, wildcard, suffix = pattern.partition("*")
     return name.startswith(prefix) and name.endswith(suffix) if wildcard else name == pattern
