@@ -71,9 +71,10 @@ public final class BenchOptions {
 
     @Option(
             names = "--same-members",
-            description = "Start and warm up the members only once, and let the peers take turns at each workload. This"
-                    + " is much quicker and less noisy. The peers throughline, objects, kept, table and table-jdbc"
-                    + " take turns. Any other peer runs all its rounds after them, so its ratios are less exact.")
+            description =
+                    "Start and warm up the members only once, and let the peers take turns at each workload. This"
+                            + " is much quicker and less noisy. The peers throughline, objects, kept, near, jdbc, table and"
+                            + " table-jdbc take turns. Any other peer runs all its rounds after them, so its ratios are less exact.")
     private boolean sameMembers;
 
     @Option(
@@ -185,8 +186,15 @@ public final class BenchOptions {
                 !wanted.contains(Workload.OPEN_80)
                         || wanted.subList(0, wanted.indexOf(Workload.OPEN_80)).contains(Workload.PUT),
                 "--workloads: open-80 comes after put, whose most it is a share of");
+        List<Peer> compared = named(peers, Peer::named, Peer.values(), "--peers");
+        require(
+                !sameMembers
+                        || !compared.containsAll(List.of(Peer.JDBC, Peer.TABLE_JDBC))
+                        || 2 * directConnections <= MOST_CONNECTIONS * shards,
+                "--direct-connections is at most " + MOST_CONNECTIONS / 2
+                        + " for each shard when jdbc and table-jdbc take turns, because both keep their connections");
         return new Plan(
-                named(peers, Peer::named, Peer.values(), "--peers"),
+                compared,
                 wanted,
                 inFlight.stream().distinct().toList(),
                 rounds,

@@ -55,10 +55,16 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
     /** Does the same for any other figure. */
     public Optional<Spread> shareOfText(
             Peer peer, Workload workload, int inFlight, ToDoubleFunction<Measurement> value) {
-        return spread(of(Peer.THROUGHLINE, workload, inFlight)
-                .filter(text -> value.applyAsDouble(text) > 0)
-                .flatMap(text ->
-                        ofSameRound(peer, text).map(other -> value.applyAsDouble(other) / value.applyAsDouble(text))));
+        return share(peer, Peer.THROUGHLINE, workload, inFlight, value);
+    }
+
+    /** Returns a peer's figure divided by that of the base, within each round. It is empty unless both were measured. */
+    public Optional<Spread> share(
+            Peer peer, Peer base, Workload workload, int inFlight, ToDoubleFunction<Measurement> value) {
+        return spread(of(base, workload, inFlight)
+                .filter(theirs -> value.applyAsDouble(theirs) > 0)
+                .flatMap(theirs -> ofSameRound(peer, theirs)
+                        .map(ours -> value.applyAsDouble(ours) / value.applyAsDouble(theirs))));
     }
 
     /** What part of the smallest limit Throughline reached, within each round; empty where none was measured. */
@@ -104,6 +110,7 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
                 .filter(each -> (each.peer() == Peer.THROUGHLINE
                                 || each.peer() == Peer.OBJECTS
                                 || each.peer() == Peer.KEPT
+                                || each.peer() == Peer.NEAR
                                 || each.peer() == Peer.TABLE)
                         && each.report().wrongReads() + each.report().emptyReads() > 0)
                 .toList();

@@ -66,17 +66,16 @@ public record Plan(
     public boolean includes(Peer peer, Workload workload) {
         return switch (peer) {
             case BATCHES -> workload == Workload.PUT;
-            case EMPTY, NO_STORE ->
-                !workload.cold() && workload != Workload.PUT_SLOW_SHARD && workload != Workload.ZIPF;
+            case EMPTY, NO_STORE -> !workload.cold() && !workload.delayed() && workload != Workload.ZIPF;
             // Its entries do not expire between the steps, so no key would be cold.
             case KEPT -> !workload.cold();
             // Its puts are too slow to bring the keys into memory before the first of them expire.
             case TABLE_GENERIC -> includes(Peer.TABLE, workload) && !workload.cached();
-            case TABLE, TABLE_JDBC ->
-                workload.entries() == 1 && workload != Workload.DELETE && workload != Workload.PUT_SLOW_SHARD;
+            case TABLE, TABLE_JDBC -> workload.entries() == 1 && workload != Workload.DELETE && !workload.delayed();
             case THROUGHLINE,
                     STANDBYS,
                     OBJECTS,
+                    NEAR,
                     MAPSTORE,
                     MAPSTORE_271,
                     JDBC,

@@ -58,7 +58,7 @@ public final class Progress implements Telling {
     public void measured(Measurement measured) {
         say(String.format(
                 Locale.ROOT,
-                "%s  %-10s %s %,9.0f/s  p50 %.2f ms  p99 %.1f ms%s",
+                "%s  %-10s %s %,9.0f/s  p50 %s ms  p99 %s ms%s",
                 plan.sameMembers()
                         ? String.format(
                                 Locale.ROOT,
@@ -71,8 +71,8 @@ public final class Progress implements Telling {
                         ? "    at a rate   "
                         : String.format(Locale.ROOT, "%,6d in flight", measured.inFlight()),
                 measured.perSecond(),
-                measured.report().p50(),
-                measured.report().p99(),
+                TextTable.millis(measured.report().p50(), 2),
+                TextTable.millis(measured.report().p99(), 1),
                 measured.report().failed() == 0
                         ? ""
                         : "  failed " + measured.report().failed() + ": "

@@ -3,6 +3,8 @@ package io.throughline.bench.compare;
 import io.throughline.bench.compare.loader.StepReport;
 import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,11 +57,11 @@ public final class TextTable {
                 plan.rounds(),
                 plan.step().toMillis() / 1e3);
         add(
-                "              per second (least – most)   %-16s  p50 ms   p99 ms   CPU s per 1,000 operations"
+                "              per second (least – most)           %-16s  p50 ms   p99 ms   CPU s per 1,000 operations"
                         + "   KiB allocated/op      WAL B  commits",
                 workload.open() ? "Throughline's" : "Throughline is");
         add(
-                "                                         %-16s                     client members postgres"
+                "                                                 %-16s                     client members postgres"
                         + "      client members     per op   per op",
                 workload.open() ? "p99 is ×" : "× as fast");
         plan.peers().stream()
@@ -73,6 +75,11 @@ public final class TextTable {
             outcome.shareOfText(Peer.KEPT, workload, inFlight)
                     .ifPresent(
                             share -> add("The map with keep-for reaches %s of the plain map's rate", brackets(share)));
+            for (Peer base : List.of(Peer.THROUGHLINE, Peer.JDBC)) {
+                outcome.share(Peer.NEAR, base, workload, inFlight, Measurement::perSecond)
+                        .ifPresent(share ->
+                                add("The Near Cache reaches %s times the rate of %s", brackets(share), base.id()));
+            }
         }
         if (workload == Workload.ZIPF) {
             outcome.shareOfText(
@@ -86,6 +93,14 @@ public final class TextTable {
             outcome.shareOfLimit(workload, inFlight)
                     .ifPresent(share -> add("Throughline reaches %s of the smaller limit", brackets(share)));
         }
+    }
+
+    /** Uses more than the given decimals below a millisecond, because a hit in a Near Cache takes less than a microsecond. */
+    static String millis(double millis, int decimals) {
+        int needed = millis < 0.01 ? 5 : 3;
+        return BigDecimal.valueOf(millis)
+                .setScale(millis > 0 && millis < 1 ? needed : decimals, RoundingMode.HALF_UP)
+                .toPlainString();
     }
 
     private static String brackets(Spread spread) {
@@ -139,16 +154,19 @@ public final class TextTable {
         String text() {
             Spread rate = spread(Measurement::perSecond);
             return TextTable.text(
-                    "%-13s %,8.0f %-18s %-16s %8.2f %8.1f %9.3f %7.3f %8.3f %11.1f %7.1f %10.0f %8.3f%s",
+                    "%-13s %,10.0f %-24s %-16s %8s %8s %9s %7.3f %8.3f %11.1f %7.1f %10.0f %8.3f%s",
                     peer.id(),
                     rate.median(),
                     TextTable.text("(%,.0f – %,.0f)", rate.least(), rate.most()),
                     outcome.ratio(peer, workload, inFlight)
                             .map(TextTable::brackets)
                             .orElse(""),
-                    median(measured -> measured.report().p50()),
-                    median(measured -> measured.report().p99()),
-                    median(measured -> 1e3 * measured.each(measured.cost().client())),
+                    millis(median(measured -> measured.report().p50()), 2),
+                    millis(median(measured -> measured.report().p99()), 1),
+                    millis(
+                            median(measured ->
+                                    1e3 * measured.each(measured.cost().client())),
+                            3),
                     median(measured -> 1e3 * measured.each(measured.cost().members())),
                     median(measured -> 1e3 * measured.each(measured.cost().postgres())),
                     median(measured -> measured.each(measured.cost().clientAllocated() / KIB)),
@@ -180,7 +198,7 @@ public final class TextTable {
                     + (batch > 0 ? TextTable.text("  mean batch %.1f", batch) : "")
                     + (workload.cold() ? TextTable.text("  primaries %.3f ms", primaries) : "")
                     + (workload == Workload.ZIPF ? hits() : "")
-                    + (readsP99 > 0 ? TextTable.text("  gets' p99 %.1f ms", readsP99) : "");
+                    + (readsP99 > 0 ? TextTable.text("  gets' p99 %s ms", millis(readsP99, 1)) : "");
         }
 
         /** PostgreSQL's time is all that it used during the step, also for the puts. */

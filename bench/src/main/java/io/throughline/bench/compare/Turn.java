@@ -142,7 +142,10 @@ final class Turn {
             shards.addDeletable(peer, values, plan.keys());
         }
         if (workload == Workload.PUT_SLOW_SHARD) {
-            shards.slow(SLOW);
+            shards.slowLast(SLOW);
+        }
+        if (workload == Workload.PUT_1MS || workload == Workload.PUT_5MS) {
+            shards.slowAll(Duration.ofMillis(workload == Workload.PUT_1MS ? 1 : 5));
         }
         if (workload == Workload.ZIPF) {
             load(order(workload, 0, LEAD_IN.toMillis()));
@@ -163,8 +166,8 @@ final class Turn {
     private StepReport load(StepOrder order) throws SQLException {
         StepReport report = loader.run(order);
         lastLoadNanos = System.nanoTime();
-        if (order.workload() == Workload.PUT_SLOW_SHARD) {
-            shards.slow(Duration.ZERO);
+        if (order.workload().delayed()) {
+            shards.slowAll(Duration.ZERO);
         }
         return report;
     }
@@ -190,7 +193,9 @@ final class Turn {
                     GET_ALL,
                     GET_ALL_CACHED,
                     DELETE,
-                    PUT_SLOW_SHARD -> StepOrder.closed(workload, inFlight / workload.entries(), millis);
+                    PUT_SLOW_SHARD,
+                    PUT_1MS,
+                    PUT_5MS -> StepOrder.closed(workload, inFlight / workload.entries(), millis);
         };
     }
 

@@ -74,13 +74,13 @@ final class BenchCommandTest {
     }
 
     @Test
-    void text_objects_and_tables_take_turns_on_the_same_members() {
+    void text_objects_tables_a_near_cache_and_jdbc_take_turns_on_the_same_members() {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 
         int exitCode = bench(
-                "--peers=table-jdbc,throughline,objects,table",
+                "--peers=table-jdbc,throughline,objects,table,near,jdbc",
                 "--same-members",
-                "--workloads=put,mixed",
+                "--workloads=put-1ms,mixed",
                 "--rounds=2",
                 "--in-flight=16",
                 "--warm-up=300ms",
@@ -96,15 +96,18 @@ final class BenchCommandTest {
                 .containsSubsequence(
                         "round 1, throughline",
                         "round 1, objects",
+                        "round 1, jdbc",
                         "round 2, throughline",
                         "round 2, table-jdbc",
+                        "round 2, jdbc",
                         "round 2, objects");
         assertThat(out.toString())
                 .contains(
                         "Objects under long keys reach",
                         "Rows of ten columns reach",
-                        "Proven in 4 of 4 turns",
-                        "12,000 rows compared");
+                        "times the rate of jdbc",
+                        "Proven in 6 of 6 turns",
+                        "18,000 rows compared");
     }
 
     @Test
@@ -184,6 +187,7 @@ final class BenchCommandTest {
             --workloads=open-80,put                       | open-80 comes after put
             --heap=lots                                   | --heap is as in -Xmx
             --shards=4 --direct-connections=2             | --direct-connections is --shards to 180
+            --peers=all --same-members --shards=1         | when jdbc and table-jdbc take turns
             --zipf-rate=0                                 | --zipf-rate is 20 to
             --keys=100                                    | --keys is at least twice --in-flight
             """)

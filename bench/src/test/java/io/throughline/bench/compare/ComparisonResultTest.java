@@ -148,6 +148,13 @@ final class ComparisonResultTest {
     }
 
     @Test
+    void a_hit_in_a_near_cache_is_not_printed_as_zero() {
+        assertThat(TextTable.millis(0.00042, 2)).isEqualTo("0.00042");
+        assertThat(TextTable.millis(0.1264, 1)).isEqualTo("0.126");
+        assertThat(TextTable.millis(37.94, 1)).isEqualTo("37.9");
+    }
+
+    @Test
     void an_empty_read_is_named() {
         StepReport report = new StepReport(10, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 3, 0);
         Measurement empty = new Measurement(

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Callers whose next operation begins in the thread that brings the answer to the one before: nothing is handed over. Runs
- * once.
+ * Callers whose next operation begins in the thread that brings the answer to the one before: nothing is handed over. A caller
+ * whose answers are there at once, as from a Near Cache, keeps its thread, so more callers do not use more cores then. Runs once.
  */
 final class CallerChains {
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
@@ -32,8 +33,9 @@ final class Calls {
     private final StampedValues values;
     private final KeyLedger ledger;
     private final Keys keys;
-    private final Latencies writes = new Latencies();
-    private final Latencies reads = new Latencies();
+    private final HotKeys hotKeys;
+    private final Latencies writes = new Latencies(TimeUnit.NANOSECONDS);
+    private final Latencies reads = new Latencies(TimeUnit.NANOSECONDS);
     private final AtomicInteger walk = new AtomicInteger();
     private final AtomicInteger hotVersions = new AtomicInteger();
     private final LongAdder done = new LongAdder();
@@ -48,13 +50,14 @@ final class Calls {
         this.values = values;
         this.ledger = ledger;
         this.keys = keys;
+        this.hotKeys = new HotKeys(names, values, keys.hotCount());
     }
 
     /** Null where each key was to be taken once, and was. */
     @Nullable
     Call next() {
         return switch (workload) {
-            case PUT, PUT_ZIPF, PUT_SLOW_SHARD, OPEN, OPEN_80, ZIPF -> put();
+            case PUT, PUT_ZIPF, PUT_SLOW_SHARD, PUT_1MS, PUT_5MS, OPEN, OPEN_80, ZIPF -> put();
             case PUT_HOT -> ThreadLocalRandom.current().nextBoolean() ? putHot() : put();
             case MIXED -> ThreadLocalRandom.current().nextBoolean() ? put() : getRecent();
             case READ_CACHED -> get(keys.hot());
@@ -138,7 +141,7 @@ final class Calls {
         String[] keyNames = new String[numbers.length];
         for (int each = 0; each < numbers.length; each++) {
             floors[each] = ledger.lastAcknowledged(numbers[each]);
-            keyNames[each] = kind == Call.Kind.DELETE ? DELETABLE.name(numbers[each]) : names.name(numbers[each]);
+            keyNames[each] = kind == Call.Kind.DELETE ? DELETABLE.name(numbers[each]) : hotKeys.name(numbers[each]);
         }
         return new Call(kind, false, numbers, floors, keyNames, new String[0]);
     }
@@ -171,7 +174,7 @@ final class Calls {
             emptyReads.increment();
             return;
         }
-        OptionalInt version = values.version(key, value);
+        OptionalInt version = hotKeys.version(key, value);
         if (version.isEmpty() || ledger.ofGet(key, call.versions()[each], version.getAsInt()) != Verdict.GOOD) {
             wrongReads.increment();
         }

@@ -51,7 +51,18 @@ final class Keys {
         return switch (workload) {
             case PUT_ZIPF, ZIPF -> zipf();
             case READ_CACHED, READ_MOSTLY, GET_ALL_CACHED -> hot();
-            case PUT, PUT_HOT, MIXED, READ_COLD, PUT_ALL, GET_ALL, DELETE, PUT_SLOW_SHARD, OPEN, OPEN_80 -> uniform();
+            case PUT,
+                    PUT_HOT,
+                    MIXED,
+                    READ_COLD,
+                    PUT_ALL,
+                    GET_ALL,
+                    DELETE,
+                    PUT_SLOW_SHARD,
+                    PUT_1MS,
+                    PUT_5MS,
+                    OPEN,
+                    OPEN_80 -> uniform();
         };
     }
 

@@ -22,6 +22,7 @@ import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.proof.RowsProof;
 import io.throughline.bench.load.proof.ShardResult;
 import io.throughline.cli.client.GridClients;
+import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.direct.KeyPartition;
@@ -177,6 +178,12 @@ final class Loader implements AutoCloseable {
         ClientConfig config = GridClients.config(setup.members());
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
         config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new TextObject.Serializer());
+        if (setup.peer() == Peer.NEAR) {
+            // Hazelcast starts to evict as soon as the size is reached.
+            NearCaches.enable(config, setup.peer().map().name())
+                    .getEvictionConfig()
+                    .setSize(setup.keys() + 1);
+        }
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
         open.add(client::shutdown);
         return client;

@@ -19,6 +19,8 @@ public enum Workload {
     GET_ALL_CACHED("getAll of 100 of 1,000 keys that are in memory, for four seconds at most; entries are counted"),
     DELETE("deletes of keys that are there"),
     PUT_SLOW_SHARD("puts while a shard delays each flush of its WAL, which concurrent commits share, by 20 ms"),
+    PUT_1MS("puts while all shards delay each flush of their WAL, which concurrent commits share, by 1 ms"),
+    PUT_5MS("puts while all shards delay each flush of their WAL, which concurrent commits share, by 5 ms"),
     OPEN("2,500 puts and 2,500 gets a second, whatever becomes of them; latency from when they are due"),
     OPEN_80("puts at 80 % of the most that this peer did in this round's puts; latency from when they are due"),
     ZIPF("95 % gets and 5 % puts at --zipf-rate, of Zipf-distributed keys (0.99); latency from when they are due");
@@ -52,6 +54,11 @@ public enum Workload {
     /** Whether operations are due at a rate of their own; the others are made by callers that wait for each answer. */
     public boolean open() {
         return this == OPEN || this == OPEN_80 || this == ZIPF;
+    }
+
+    /** Whether commits are delayed on at least one shard. */
+    public boolean delayed() {
+        return this == PUT_SLOW_SHARD || this == PUT_1MS || this == PUT_5MS;
     }
 
     /** Entries of one operation. */

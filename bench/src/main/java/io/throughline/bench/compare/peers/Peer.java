@@ -19,6 +19,7 @@ public enum Peer {
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
     KEPT("Throughline with outside-writes: seen-at-once and keep-for: 6h", Grid.THROUGHLINE, Access.MAP),
+    NEAR("Throughline with a Near Cache in the client, which has room for all keys", Grid.THROUGHLINE, Access.MAP),
     MAPSTORE(
             "a MapStore of one upsert a store, HikariCP, Hazelcast's default pool of 16 threads",
             Grid.UPSERT_16,
@@ -124,7 +125,7 @@ public enum Peer {
     }
 
     private String mapName() {
-        return this == OBJECTS || this == KEPT ? id() : PeerMember.MAP;
+        return this == OBJECTS || this == KEPT || this == NEAR ? id() : PeerMember.MAP;
     }
 
     /** Returns the map and the table that it writes to. For a table of ten columns, this describes the view that the proof reads. */
@@ -168,7 +169,13 @@ public enum Peer {
 
     /** Whether it can take turns with others while one set of Throughline's members runs. */
     public boolean takesTurns() {
-        return this == THROUGHLINE || this == OBJECTS || this == KEPT || this == TABLE || this == TABLE_JDBC;
+        return this == THROUGHLINE
+                || this == OBJECTS
+                || this == KEPT
+                || this == NEAR
+                || this == JDBC
+                || this == TABLE
+                || this == TABLE_JDBC;
     }
 
     /** Whether an acknowledged put is on the shards. */

@@ -47,6 +47,10 @@ public final class SharedShards implements AutoCloseable {
     private static final String KEPT_MAP = "  %s: {value-format: text, outside-writes: seen-at-once, keep-for: %dh}\n"
             .formatted(Peer.KEPT.map().name(), Peer.KEEP_FOR.toHours());
 
+    /** The Near Cache has a map of its own, so that other peers' puts cause no invalidations. */
+    private static final String NEAR_MAP = "  %s: {value-format: text, max-value-bytes: %s}\n"
+            .formatted(Peer.NEAR.map().name(), Peer.NEAR.map().maxValueBytes());
+
     private final GridDirectory directory;
     private final LocalShards shards;
     private String settings = "";
@@ -100,7 +104,7 @@ public final class SharedShards implements AutoCloseable {
         String objectsMap = "  " + objects.name() + ": {key-format: long, value-format: any, max-value-bytes: "
                 + objects.maxValueBytes() + "}\n";
         for (Path yaml : List.of(throughlineYaml(), files.migrationYaml())) {
-            String maps = withMap(Files.readString(yaml), objectsMap);
+            String maps = withMap(Files.readString(yaml), objectsMap + NEAR_MAP);
             Files.writeString(yaml, maps + "partitions: " + partitions + "\n");
         }
         Files.writeString(files.migrationYaml(), withMap(Files.readString(files.migrationYaml()), KEPT_MAP));
@@ -116,7 +120,7 @@ public final class SharedShards implements AutoCloseable {
      */
     public void prepare(List<Peer> peers, KeyNames names, StampedValues values) throws SQLException, IOException {
         Files.writeString(throughlineYaml(), settingsFor(peers));
-        slow(Duration.ZERO); // an earlier turn may have ended before it did that
+        slowAll(Duration.ZERO); // an earlier turn may have ended before it did that
         GridConfig grid = new GridConfigReader().read(throughlineYaml());
         List<Shard> all = shards.shards();
         for (int shard = 0; shard < all.size(); shard++) {
@@ -174,10 +178,25 @@ public final class SharedShards implements AutoCloseable {
         }
     }
 
-    /** Each commit on the last shard takes so much longer; zero ends that. */
-    public void slow(Duration delay) throws SQLException {
+    /** Makes each commit on the last shard take this much longer. */
+    public void slowLast(Duration delay) throws SQLException {
         List<Shard> all = shards.shards();
-        try (Connection connection = shards.connect(all.get(all.size() - 1).primary());
+        slow(all.get(all.size() - 1), delay);
+    }
+
+    /** Makes each commit on every shard take this much longer. Zero ends all delays. */
+    public void slowAll(Duration delay) throws SQLException {
+        for (Shard shard : shards.shards()) {
+            slow(shard, delay);
+        }
+    }
+
+    /**
+     * The primary sleeps before each flush of its WAL. Unlike a network's delay, the sleeps do not overlap, and a commit that arrives
+     * during one shares its flush and waits only for the rest of it.
+     */
+    private void slow(Shard shard, Duration delay) throws SQLException {
+        try (Connection connection = shards.connect(shard.primary());
                 Statement statement = connection.createStatement()) {
             statement.execute("ALTER SYSTEM SET commit_delay = " + delay.toNanos() / 1_000);
             statement.execute("ALTER SYSTEM SET commit_siblings = " + (delay.isZero() ? 5 : 0));

@@ -1,5 +1,6 @@
 package io.throughline.bench.load.generator;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
@@ -11,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Latencies {
 
-    private static final long LONGEST_MICROS = TimeUnit.HOURS.toMicros(1);
     private static final int DIGITS = 3;
 
-    private final Recorder recorder = new Recorder(LONGEST_MICROS, DIGITS);
-    private final Histogram total = new Histogram(LONGEST_MICROS, DIGITS);
-    private final Histogram unseen = new Histogram(LONGEST_MICROS, DIGITS);
-    private final Histogram thisSecond = new Histogram(LONGEST_MICROS, DIGITS);
+    private final TimeUnit unit;
+    private final long longest;
+    private final Recorder recorder;
+    private final Histogram total;
+    private final Histogram unseen;
+    private final Histogram thisSecond;
     private @Nullable Histogram interval;
     private int second = 1;
     private Second slowest = new Second(1, 0);
@@ -28,15 +30,29 @@ public final class Latencies {
      */
     public record Second(int number, double p99) {}
 
+    /** Counts whole microseconds. */
+    public Latencies() {
+        this(TimeUnit.MICROSECONDS);
+    }
+
+    /** @param unit the resolution, which is a millisecond or less */
+    public Latencies(TimeUnit unit) {
+        this.unit = unit;
+        this.longest = unit.convert(Duration.ofHours(1));
+        this.recorder = new Recorder(longest, DIGITS);
+        this.total = new Histogram(longest, DIGITS);
+        this.unseen = new Histogram(longest, DIGITS);
+        this.thisSecond = new Histogram(longest, DIGITS);
+    }
+
     public void record(long nanos) {
-        long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
-        recorder.recordValue(Math.max(0, Math.min(LONGEST_MICROS, micros)));
+        recorder.recordValue(Math.max(0, Math.min(longest, unit.convert(nanos, TimeUnit.NANOSECONDS))));
     }
 
     /** Those since the last call. */
     public synchronized LatencySummary lately() {
         takeInterval();
-        LatencySummary lately = LatencySummary.of(unseen);
+        LatencySummary lately = LatencySummary.of(unseen, unit);
         unseen.reset();
         return lately;
     }
@@ -53,14 +69,14 @@ public final class Latencies {
     /** What was answered after the last tick belongs to that second. */
     public synchronized Second slowestSecond() {
         takeInterval();
-        double p99 = LatencySummary.of(thisSecond).p99();
+        double p99 = LatencySummary.of(thisSecond, unit).p99();
         return p99 > slowest.p99() ? new Second(second, p99) : slowest;
     }
 
     /** All of them so far. */
     public synchronized LatencySummary all() {
         takeInterval();
-        return LatencySummary.of(total);
+        return LatencySummary.of(total, unit);
     }
 
     private void takeInterval() {

@@ -95,6 +95,34 @@ final class CallsTest {
     }
 
     @Test
+    void a_value_that_was_right_before_is_a_wrong_read_once_its_key_has_changed() {
+        Calls calls = calls(Workload.READ_CACHED);
+        calls.succeeded(calls.get(7), values.of(7, 1), System.nanoTime());
+        ledger.acknowledge(7, ledger.begin(7));
+
+        calls.succeeded(calls.get(7), values.of(7, 1), System.nanoTime());
+        calls.succeeded(calls.get(7), values.of(7, 2), System.nanoTime());
+        calls.succeeded(calls.get(7), values.of(8, 2), System.nanoTime());
+
+        assertThat(calls.report(1, 0).wrongReads()).isEqualTo(2);
+    }
+
+    @Test
+    void answers_that_are_there_at_once_do_not_grow_the_stack() throws InterruptedException {
+        Calls calls = calls(Workload.READ_COLD);
+        Set<Integer> depths = new HashSet<>();
+        AsyncClient client = call -> {
+            depths.add(Thread.currentThread().getStackTrace().length);
+            return CompletableFuture.completedFuture(values.of(call.keys()[0], 1));
+        };
+
+        new CallerChains(client, calls, 1, System.nanoTime() + TimeUnit.MINUTES.toNanos(1)).run();
+
+        assertThat(calls.report(1, 0).operations()).isEqualTo(KEYS);
+        assertThat(depths).hasSize(1);
+    }
+
+    @Test
     void a_put_that_failed_is_in_doubt_and_one_that_was_never_sent_is_not() {
         Calls calls = calls(Workload.PUT);
         Call failed = next(calls);

@@ -64,7 +64,9 @@ final class SharedShardsTest {
                 Statement statement = primary.createStatement()) {
             shards.prepare(List.of(Peer.THROUGHLINE), names, values);
             shards.prepare(List.of(Peer.MAPSTORE), names, values);
-            shards.slow(Duration.ofMillis(20));
+            shards.slowAll(Duration.ofMillis(20));
+            assertThat(number(statement, "SELECT setting FROM pg_file_settings WHERE name = 'commit_delay'"))
+                    .isEqualTo(20_000);
 
             shards.prepare(List.of(Peer.JDBC), names, values);
 

@@ -32,6 +32,14 @@ final class LatenciesTest {
     }
 
     @Test
+    void less_than_a_microsecond_can_be_measured() {
+        Latencies fine = new Latencies(TimeUnit.NANOSECONDS);
+        fine.record(420);
+
+        assertThat(fine.all().p50()).isEqualTo(0.00042);
+    }
+
+    @Test
     void answers_after_the_last_tick_count() {
         answer(100, 1);
         latencies.tick(3.4);
