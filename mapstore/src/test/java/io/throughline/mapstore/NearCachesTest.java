@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,6 +45,7 @@ class NearCachesTest {
     private static final String MAPS = """
               watched: {value-format: text, outside-writes: seen-at-once}
               emptied: {value-format: text, outside-writes: seen-at-once}
+              cleared: {value-format: text}
               "own-*": {value-format: text, whole-map-calls: stored}
             """;
 
@@ -165,6 +167,19 @@ class NearCachesTest {
             soon().until(() -> statistics(own).getOwnedEntryCount() == 0);
             assertThat(statistics(own).getExpirations()).isZero();
         }
+    }
+
+    @Test
+    void a_clear_invalidates_each_key_because_its_partitions_finish_at_different_times() {
+        IMap<String, String> heard = client.getMap("cleared");
+        IMap<String, String> cleared = member.getMap("cleared");
+        for (int key = 0; key < 20; key++) {
+            cleared.set("" + key, "value", 1, TimeUnit.HOURS);
+        }
+
+        cleared.clear();
+
+        soon().until(() -> statistics(heard).getInvalidationRequests() >= 40);
     }
 
     @Test

@@ -51,7 +51,7 @@ public final class NearCacheRules {
 
     /** A member sees a client's labels, but not the settings of its Near Cache. */
     public static String label(String map) {
-        return LABEL + map;
+        return LABEL + (map.equals("default") ? "*" : map); // Hazelcast gives the settings "default" to every map.
     }
 
     public static boolean isDeclared(Collection<String> labels, String map) {

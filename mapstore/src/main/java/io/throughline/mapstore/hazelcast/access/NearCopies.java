@@ -5,10 +5,12 @@ import com.hazelcast.client.map.impl.nearcache.NearCachedClientMapProxy;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.nearcache.NearCache;
+import com.hazelcast.internal.nearcache.NearCacheManager;
 import com.hazelcast.internal.nearcache.NearCacheRecord;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
 import com.hazelcast.spi.impl.SerializationServiceSupport;
 import io.throughline.mapstore.GridConfigException;
@@ -31,12 +33,14 @@ public final class NearCopies {
     /** @param value deserialized, or null if the key is absent */
     public record Copy(@Nullable Object value) {}
 
-    private final NearCache<Object, Object> copies;
+    private final NearCacheManager nearCaches;
+    private final String map;
     private final SerializationService serialization;
     private final CacheReader owners;
 
-    private NearCopies(HazelcastInstance hazelcast, String map, NearCache<Object, Object> copies) {
-        this.copies = copies;
+    private NearCopies(HazelcastInstance hazelcast, String map, NearCacheManager nearCaches) {
+        this.nearCaches = nearCaches;
+        this.map = map;
         this.serialization = ((SerializationServiceSupport) hazelcast).getSerializationService();
         this.owners = CacheReader.ofSerialized(hazelcast, map);
     }
@@ -51,14 +55,18 @@ public final class NearCopies {
     public static @Nullable NearCopies of(HazelcastInstance hazelcast, IMap<Object, Object> map, Duration overlay) {
         String name = map.getName();
         if (hazelcast instanceof HazelcastClientProxy client
-                && map instanceof NearCachedClientMapProxy<Object, Object> proxy
+                && map instanceof NearCachedClientMapProxy
                 && NearCacheRules.isDeclared(client.getClientConfig().getLabels(), name)) {
             check(name, client.getClientConfig().getNearCacheConfig(name), overlay);
-            return new NearCopies(hazelcast, name, proxy.getNearCache());
+            return new NearCopies(
+                    hazelcast,
+                    name,
+                    client.client.getProxyManager().getContext().getNearCacheManager(MapService.SERVICE_NAME));
         }
         if (map instanceof NearCachedMapProxyImpl<Object, Object> proxy) {
             check(name, hazelcast.getConfig().findMapConfig(name).getNearCacheConfig(), overlay);
-            return new NearCopies(hazelcast, name, proxy.getNearCache());
+            return new NearCopies(
+                    hazelcast, name, proxy.getService().getMapServiceContext().getMapNearCacheManager());
         }
         return null;
     }
@@ -76,11 +84,17 @@ public final class NearCopies {
         }
     }
 
+    /** Destroying a map removes its Near Cache, and the next {@code getMap} makes another. */
+    private @Nullable NearCache<Object, Object> current() {
+        return nearCaches.getNearCache(map);
+    }
+
     /** Returns null on a miss. It deserializes the value and may wait for a Compact schema, so call it on the application's thread. */
     public @Nullable Copy find(Object key) {
+        NearCache<Object, Object> copies = current();
         Object value;
         try {
-            value = copies.get(serialization.toData(key));
+            value = copies == null ? null : copies.get(serialization.toData(key));
         } catch (RuntimeException unreadable) {
             return null; // The ordinary read meets the same value, and reports the failure.
         }
@@ -90,20 +104,30 @@ public final class NearCopies {
     /** Asks the key's owner as {@link CacheReader#ofSerialized} does, and keeps a copy of the answer. */
     public CompletableFuture<Object> load(Object key) {
         Data data = serialization.toData(key);
+        NearCache<Object, Object> copies = current();
+        if (copies == null) {
+            return owners.get(data);
+        }
         long reservation = copies.tryReserveForUpdate(data, data, NearCache.UpdateSemantic.READ_UPDATE);
         if (reservation == NearCacheRecord.NOT_RESERVED) {
             return owners.get(data);
         }
         try {
             return owners.get(data)
-                    .whenCompleteAsync((value, failure) -> keep(data, reservation, value, failure), Runnable::run);
+                    .whenCompleteAsync(
+                            (value, failure) -> keep(copies, data, reservation, value, failure), Runnable::run);
         } catch (RuntimeException notSent) {
             copies.invalidate(data);
             throw notSent;
         }
     }
 
-    private void keep(Data key, long reservation, @Nullable Object value, @Nullable Throwable failure) {
+    private static void keep(
+            NearCache<Object, Object> copies,
+            Data key,
+            long reservation,
+            @Nullable Object value,
+            @Nullable Throwable failure) {
         if (failure == null) {
             copies.tryPublishReserved(
                     key, value == null ? null : Serialization.forHazelcast(value), reservation, false);
@@ -113,6 +137,9 @@ public final class NearCopies {
     }
 
     public void drop(Object key) {
-        copies.invalidate(serialization.toData(key));
+        NearCache<Object, Object> copies = current();
+        if (copies != null) {
+            copies.invalidate(serialization.toData(key));
+        }
     }
 }

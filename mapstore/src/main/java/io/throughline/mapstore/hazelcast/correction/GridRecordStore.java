@@ -213,6 +213,10 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
     @Override
     public int removeBulk(List<Data> keys, List<Record> records, boolean backup) {
         keys.forEach(key -> removeByKey(key, backup));
+        if (!backup) {
+            // Hazelcast empties Near Caches only once, when other partitions may not be cleared yet.
+            keys.forEach(this::invalidateNearCaches);
+        }
         return keys.size();
     }
 

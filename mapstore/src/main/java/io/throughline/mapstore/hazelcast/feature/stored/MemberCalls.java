@@ -64,6 +64,8 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
 
             @Override
             public void destroyDistributedObject(String name, boolean local) {
+                // Hazelcast would go on passing invalidations to the destroyed Near Cache, and none to its successor.
+                service.getMapServiceContext().getMapNearCacheManager().deregisterRepairingHandler(name);
                 hazelcasts.destroyDistributedObject(name, local);
             }
         });
