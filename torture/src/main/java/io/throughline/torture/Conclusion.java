@@ -51,6 +51,9 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 + evidence.direct().cardinality() + " of them at the shard itself; rows of "
                 + evidence.rows().nodes().size() + " nodes compared.");
         new TreeMap<>(evidence.failures()).forEach((code, count) -> remarks.add("  " + count + " × " + code));
+        if (!evidence.nearCached().isEmpty()) {
+            remarks.add("The clients " + evidence.nearCached() + " had a Near Cache.");
+        }
         FeedCounts feed = evidence.feed();
         if (!feed.equals(FeedCounts.NONE)) {
             remarks.add(feed.hits() + " of " + (feed.hits() + feed.misses()) + " gets were hits, and "
@@ -75,6 +78,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 .put("folder", exitCode() == ExitCode.DONE ? "" : folder.toString());
         ObjectNode failures = json.putObject("failures");
         new TreeMap<>(evidence.failures()).forEach(failures::put);
+        evidence.nearCached().forEach(json.putArray("nearCachedClients")::add);
         evidence.unanswered().forEach(json.putArray("unanswered")::add);
         evidence.unrecovered().forEach(json.putArray("unrecovered")::add);
         evidence.needlessErrors().forEach(json.putArray("needlessErrors")::add);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *
  * @param operations in the order in which they completed; an id is its place
  * @param direct ids of those that were done by the shard itself, or may have been
+ * @param nearCached the numbers of the clients that had a Near Cache, in ascending order
  * @param failures how often each error was told
  * @param rows of every node, once all was well again and no client wrote any more
  * @param ailments what was not well again in time; empty where all was
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 record Evidence(
         List<Operation> operations,
         BitSet direct,
+        List<Integer> nearCached,
         Map<String, Integer> failures,
         List<Fault> faults,
         List<Nemesis.Unrest> unrest,

@@ -45,6 +45,7 @@ final class Judgement {
                 .clockShifted(operation -> clockShifted(clocks, operation))
                 .rowsRead(evidence.rows().readAt())
                 .fellBack(operation -> evidence.direct().get(operation.id()))
+                .nearCached(operation -> evidence.nearCached().contains(operation.client()))
                 .moved(during(evidence.unrest(), MOVING))
                 .cutOff(during(evidence.unrest(), CUTTING));
         return new HistoryChecker(circumstances).check(evidence.operations(), key -> stored(evidence.rows(), key));

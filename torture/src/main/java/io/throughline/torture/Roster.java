@@ -9,10 +9,12 @@ import com.hazelcast.spi.properties.ClusterProperty;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
+import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.torture.clients.CallsByMap;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.clients.InvalidationLoss;
 import io.throughline.torture.clients.LocalClient;
 import io.throughline.torture.clients.MapCalls;
 import io.throughline.torture.clients.ResilientCalls;
@@ -25,6 +27,9 @@ import io.throughline.torture.history.MapName;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Opens clients of one grid, as its applications would. */
@@ -34,6 +39,7 @@ final class Roster {
     private final RunClock clock;
     private final Children children;
     private final AtomicInteger numbers = new AtomicInteger();
+    private final Set<Integer> nearCached = new ConcurrentSkipListSet<>();
 
     Roster(TortureGrid grid, RunClock clock, Children children) {
         this.grid = grid;
@@ -41,38 +47,65 @@ final class Roster {
         this.children = children;
     }
 
-    Seat open(ClientKind kind) {
+    /** @param nearCache only for a kind in {@link TorturePlan#NEAR_CACHING} */
+    Seat open(ClientKind kind, boolean nearCache) {
         return switch (kind) {
-            case PLAIN -> plain(kind, config());
+            case PLAIN -> plain(kind, config(), nearCache);
             case STRATEGY ->
                 plain(
                         kind,
                         config().setProperty(
                                         ClusterProperty.PARTITIONING_STRATEGY_CLASS.getName(),
-                                        StringPartitioningStrategy.class.getName()));
-            case RESILIENT -> resilient();
+                                        StringPartitioningStrategy.class.getName()),
+                        nearCache);
+            case RESILIENT -> resilient(nearCache);
             case SQL -> Seat.of(new SqlClient(numbers.incrementAndGet(), grid, clock));
-            case EMBEDDED -> children.embedded(grid, numbers::incrementAndGet, clock);
+            case EMBEDDED -> children.embedded(grid, () -> nextNumber(nearCache), clock, nearCache);
             case PYTHON -> children.python(grid, numbers::incrementAndGet, clock);
         };
     }
 
-    private Seat plain(ClientKind kind, ClientConfig config) {
+    /** The numbers of the clients so far that have a Near Cache, in ascending order. */
+    List<Integer> nearCached() {
+        return List.copyOf(nearCached);
+    }
+
+    private int nextNumber(boolean nearCache) {
+        int number = numbers.incrementAndGet();
+        if (nearCache) {
+            nearCached.add(number);
+        }
+        return number;
+    }
+
+    private HazelcastInstance connect(ClientConfig config, boolean nearCache) {
+        if (!nearCache) {
+            return HazelcastClient.newHazelcastClient(config);
+        }
+        for (MapName map : MapName.values()) {
+            NearCaches.enable(config, map.text());
+        }
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
+        InvalidationLoss.inject(client, clock);
+        return client;
+    }
+
+    private Seat plain(ClientKind kind, ClientConfig config, boolean nearCache) {
+        HazelcastInstance client = connect(config, nearCache);
         return Seat.of(new LocalClient(
-                numbers.incrementAndGet(),
+                nextNumber(nearCache),
                 kind,
                 CallsByMap.of(children.values(), (name, values) -> new MapCalls(client, name, values)),
                 clock,
                 client::shutdown));
     }
 
-    private Seat resilient() {
-        HazelcastInstance client = HazelcastClient.newHazelcastClient(config());
+    private Seat resilient(boolean nearCache) {
+        HazelcastInstance client = connect(config(), nearCache);
         ResilientGrid resilient =
                 ResilientGrid.open(client, grid.local().directory().throughlineYaml(), new SimpleMeterRegistry());
         return Seat.of(new LocalClient(
-                numbers.incrementAndGet(),
+                nextNumber(nearCache),
                 ClientKind.RESILIENT,
                 CallsByMap.of(children.values(), (name, values) -> new ResilientCalls(map(resilient, name), values)),
                 clock,

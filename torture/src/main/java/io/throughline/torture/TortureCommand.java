@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
             "  ./grid torture --faults stall-member,kill-primary --clients resilient,python --seed 7",
             "  ./grid torture --key-format any --value-format any   use objects as keys and values",
             "  ./grid torture --keep-for --seconds 600           keep entries for an hour, and write by SQL",
+            "  ./grid torture --near-cache --seconds 180         read through Near Caches that lose invalidations",
             "  ./grid torture --faults none --seconds 20         run without faults; keys expire after 1 s",
             "",
             "The exit code is 0 if all checks pass, and 6 if too little could be checked. It is 1 if a"

@@ -71,6 +71,13 @@ public final class TortureOptions {
     private boolean keepFor;
 
     @Option(
+            names = "--near-cache",
+            description = "Give a Near Cache to the first java, resilient and embedded client, and drop its"
+                    + " invalidations half of the time. Its gets may be 5 s further behind, but must see the"
+                    + " client's own writes.")
+    private boolean nearCache;
+
+    @Option(
             names = "--pause",
             paramLabel = "MILLIS",
             defaultValue = "40",
@@ -149,6 +156,10 @@ public final class TortureOptions {
         List<Workload> used = workloads(formats, say);
         List<ClientKind> there = new ArrayList<>(clients(used, say));
         refuseIdle(there, used);
+        if (nearCache && there.stream().noneMatch(TorturePlan.NEAR_CACHING::contains)) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--near-cache needs a java, resilient or embedded client in --clients");
+        }
         if (Workload.of(ClientKind.SQL).stream().anyMatch(used::contains)) {
             there.add(ClientKind.SQL);
         }
@@ -158,6 +169,7 @@ public final class TortureOptions {
                 possible,
                 timeToLive,
                 keepFor,
+                nearCache,
                 Duration.ofMillis(pause),
                 there,
                 used,

@@ -8,6 +8,7 @@ import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What a run does.
@@ -17,6 +18,7 @@ import java.util.List;
  * @param faults empty for a run without faults
  * @param ttl the time to live of the map
  * @param keepFor whether the maps that allow it have {@code keep-for}
+ * @param nearCache whether some clients have a Near Cache
  * @param pause of each thread between two turns, on average
  * @param keys which kinds of them
  * @param seed of the schedule of faults and of what clients choose
@@ -29,6 +31,7 @@ record TorturePlan(
         List<FaultName> faults,
         Duration ttl,
         boolean keepFor,
+        boolean nearCache,
         Duration pause,
         List<ClientKind> clients,
         List<Workload> keys,
@@ -40,19 +43,33 @@ record TorturePlan(
     /** Each of the SQL client's threads has four keys, so it writes a key every 12 s on average. */
     private static final Duration SQL_PAUSE = Duration.ofSeconds(3);
 
+    /** The kinds of client that can have a Near Cache. */
+    static final Set<ClientKind> NEAR_CACHING = Set.of(ClientKind.PLAIN, ClientKind.RESILIENT, ClientKind.EMBEDDED);
+
     TorturePlan {
         faults = List.copyOf(faults);
         clients = List.copyOf(clients);
         keys = List.copyOf(keys);
     }
 
-    /** What each thread of this kind of client does. */
-    Worker.Job job(ClientKind kind) {
+    /**
+     * What a thread of the client at this index does. A client's own writes would drop its copies long before their time to live is over, so
+     * one thread of a client with a Near Cache only reads.
+     */
+    Worker.Job job(int index, int thread) {
+        ClientKind kind = clients.get(index);
         return new Worker.Job(
                 Workload.of(kind).stream().filter(keys::contains).toList(),
                 ttl,
                 kind == ClientKind.SQL ? SQL_PAUSE : pause,
-                faults.isEmpty());
+                faults.isEmpty(),
+                thread == 0 && hasNearCache(index));
+    }
+
+    /** Whether the client at this index has a Near Cache. Only the first of a kind has one, so that the others are checked strictly. */
+    boolean hasNearCache(int index) {
+        ClientKind kind = clients.get(index);
+        return nearCache && NEAR_CACHING.contains(kind) && clients.indexOf(kind) == index;
     }
 
     /** The seed chooses it, unless {@code keep-for} rules out the standbys. */

@@ -78,7 +78,7 @@ final class TortureRun {
             if (plan.keepFor()) {
                 feed.start();
             }
-            openClients(grid, clock);
+            Roster roster = openClients(grid, clock);
             awaitWell(grid); // partitions move while the member within an application joins
             crew.start();
             Optional<Nemesis> nemesis = nemesis(grid, clock);
@@ -99,6 +99,7 @@ final class TortureRun {
             return new Evidence(
                     recorder.operations(),
                     recorder.direct(),
+                    roster.nearCached(),
                     recorder.failures(),
                     nemesis.map(Nemesis::events).orElse(List.of()),
                     nemesis.map(Nemesis::unrest).orElse(List.of()),
@@ -132,22 +133,22 @@ final class TortureRun {
         return String.format(Locale.ROOT, "%6.1f s  ", clock.now() / 1e9);
     }
 
-    private void openClients(TortureGrid grid, RunClock clock) {
+    private Roster openClients(TortureGrid grid, RunClock clock) {
         ValueTexts values = ValueTexts.of(plan.formats().values(), plan.clients());
         Roster roster = new Roster(
                 grid, clock, new Children(plan.python(), plan.folder().path(), values));
-        int number = 0;
-        for (ClientKind kind : plan.clients()) {
+        for (int index = 0; index < plan.clients().size(); index++) {
+            ClientKind kind = plan.clients().get(index);
             say.accept("Opening a client: " + kind.name().toLowerCase(Locale.ROOT) + " …");
-            Seat seat = new KeyedSeat(roster.open(kind), keys);
-            number++;
+            Seat seat = new KeyedSeat(roster.open(kind, plan.hasNearCache(index)), keys);
             List<Worker> workers = new ArrayList<>();
             for (int thread = 0; thread < Worker.THREADS; thread++) {
-                long seed = plan.seed() * 1_000 + number * 10L + thread;
-                workers.add(new Worker(seat, plan.job(kind), thread, seed, recorder, clock, ended));
+                long seed = plan.seed() * 1_000 + (index + 1) * 10L + thread;
+                workers.add(new Worker(seat, plan.job(index, thread), thread, seed, recorder, clock, ended));
             }
             crew.add(kind.name(), seat, workers);
         }
+        return roster;
     }
 
     /** What is under way gets its outcome first. */

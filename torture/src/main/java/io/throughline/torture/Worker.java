@@ -37,8 +37,9 @@ final class Worker implements Runnable {
      * @param ttl the map's time to live
      * @param pause between two turns, on average
      * @param readsBackups whether it compares backups with the history, which is sound only while no fault strikes
+     * @param onlyReads whether it leaves the writing of its own keys to other clients
      */
-    record Job(List<Workload> workloads, Duration ttl, Duration pause, boolean readsBackups) {}
+    record Job(List<Workload> workloads, Duration ttl, Duration pause, boolean readsBackups, boolean onlyReads) {}
 
     private final Seat seat;
     private final int thread;
@@ -90,7 +91,11 @@ final class Worker implements Runnable {
             }
             return done;
         };
-        workload.turn(client.kind(), hands, key, random, () -> fresh(client));
+        if (job.onlyReads() && !workload.isGrouped()) {
+            hands.perform(new Request(workload.map(), Call.SINGLE, Map.of(key, new Action.Get(null))));
+        } else {
+            workload.turn(client.kind(), hands, key, random, () -> fresh(client));
+        }
         asked = "";
     }
 

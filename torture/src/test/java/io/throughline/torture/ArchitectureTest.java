@@ -32,11 +32,14 @@ final class ArchitectureTest {
             .resideInAnyPackage(
                     "com.hazelcast..", "java.sql..", "java.net..", "io.throughline.cli..", "io.throughline.client..");
 
-    /** BackupReader looks into a backup's memory to check the product, so it must not use the product's own code for that. */
+    /**
+     * BackupReader looks into a backup's memory to check the product, so it must not use the product's own code for that. InvalidationLoss
+     * injects a fault for which Hazelcast has no API.
+     */
     @ArchTest
     static final ArchRule only_one_package_uses_the_internals_of_hazelcast = noClasses()
             .that()
-            .haveNameNotMatching(".*\\.BackupReader(\\$.*)?")
+            .haveNameNotMatching(".*\\.(BackupReader|InvalidationLoss)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.hazelcast..impl..", "com.hazelcast.internal..");

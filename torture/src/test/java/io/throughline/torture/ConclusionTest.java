@@ -33,6 +33,7 @@ final class ConclusionTest {
         Evidence evidence = new Evidence(
                 List.of(),
                 new BitSet(),
+                List.of(),
                 Map.of(),
                 List.of(),
                 List.of(),

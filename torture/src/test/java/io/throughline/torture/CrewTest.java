@@ -20,7 +20,7 @@ final class CrewTest {
 
     private static final RunClock CLOCK = RunClock.begin();
     private static final Worker.Job JOB =
-            new Worker.Job(List.of(Workload.ONCE), Duration.ofSeconds(5), Duration.ofMillis(40), false);
+            new Worker.Job(List.of(Workload.ONCE), Duration.ofSeconds(5), Duration.ofMillis(40), false, false);
 
     private final Recorder recorder = new Recorder();
     private final CountDownLatch stop = new CountDownLatch(1);

@@ -47,6 +47,7 @@ final class JudgementTest {
                 new Evidence(
                         operations,
                         new BitSet(),
+                        List.of(),
                         Map.of(),
                         List.of(),
                         unrest,

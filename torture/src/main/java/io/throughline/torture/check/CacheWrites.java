@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The writes that went through the cache and were acknowledged. Once such a write has returned, no later read is older than
- * it, however far behind memory may be with direct writes.
+ * it, however far behind memory may be with direct writes. The same holds between a Near Cache and its own client's writes.
  */
 final class CacheWrites {
 

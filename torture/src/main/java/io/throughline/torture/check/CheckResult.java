@@ -10,10 +10,16 @@ import java.util.Optional;
  * @param violated keys with a finding
  * @param notDecided keys whose search was given up, by name
  * @param findings of each kind and key the first
- * @param stalest empty where no read was behind
+ * @param stalest among the reads without a Near Cache; empty where none was behind
+ * @param stalestNearCached the same among the near-cached reads
  */
 public record CheckResult(
-        int keys, int violated, List<String> notDecided, List<Finding> findings, Optional<StalestRead> stalest) {
+        int keys,
+        int violated,
+        List<String> notDecided,
+        List<Finding> findings,
+        Optional<StalestRead> stalest,
+        Optional<StalestRead> stalestNearCached) {
 
     public CheckResult {
         notDecided = List.copyOf(notDecided);

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
  * @param moved whether the key's partition may have changed its owner while this was under way
  * @param cutOff whether this may have been answered by a member that was cut off from the others
  * @param clockShifted whether a member with a wrong clock may have kept an entry in memory beyond its end
+ * @param nearCached whether the client of this operation has a Near Cache
  * @param rowsRead when the last of the final rows had been read, ns
  */
 public record Circumstances(
@@ -21,6 +22,7 @@ public record Circumstances(
         Predicate<Operation> moved,
         Predicate<Operation> cutOff,
         Predicate<Operation> clockShifted,
+        Predicate<Operation> nearCached,
         long rowsRead) {
 
     /** How long an entry lives in memory as the grid is shipped, ns. */
@@ -32,7 +34,13 @@ public record Circumstances(
     /** Nothing happened: all is linearizable, but for what resilient clients do directly. */
     public static Circumstances calm() {
         return new Circumstances(
-                TTL, operation -> false, operation -> false, operation -> false, operation -> false, 0);
+                TTL,
+                operation -> false,
+                operation -> false,
+                operation -> false,
+                operation -> false,
+                operation -> false,
+                0);
     }
 
     /** Returns how far this operation may be behind, if it may be behind at all, ns. */
@@ -41,26 +49,30 @@ public record Circumstances(
     }
 
     public Circumstances staleness(long bound) {
-        return new Circumstances(bound, fellBack, moved, cutOff, clockShifted, rowsRead);
+        return new Circumstances(bound, fellBack, moved, cutOff, clockShifted, nearCached, rowsRead);
     }
 
     public Circumstances fellBack(Predicate<Operation> those) {
-        return new Circumstances(staleness, those, moved, cutOff, clockShifted, rowsRead);
+        return new Circumstances(staleness, those, moved, cutOff, clockShifted, nearCached, rowsRead);
     }
 
     public Circumstances moved(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, those, cutOff, clockShifted, rowsRead);
+        return new Circumstances(staleness, fellBack, those, cutOff, clockShifted, nearCached, rowsRead);
     }
 
     public Circumstances cutOff(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, those, clockShifted, rowsRead);
+        return new Circumstances(staleness, fellBack, moved, those, clockShifted, nearCached, rowsRead);
     }
 
     public Circumstances clockShifted(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, those, rowsRead);
+        return new Circumstances(staleness, fellBack, moved, cutOff, those, nearCached, rowsRead);
+    }
+
+    public Circumstances nearCached(Predicate<Operation> those) {
+        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, those, rowsRead);
     }
 
     public Circumstances rowsRead(long moment) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, moment);
+        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, nearCached, moment);
     }
 }

@@ -62,6 +62,6 @@ final class Counts {
         String sentence = "%s is wrong: the map had at least %d and at most %d entries."
                 .formatted(Wording.sentence(call), count.least, count.most);
         Finding finding = Finding.seen(Kind.WRONG_COUNT, call.key(), call, sentence, List.of(call));
-        return new KeyResult(call.key(), Verdict.VIOLATED, List.of(finding), Optional.empty());
+        return new KeyResult(call.key(), Verdict.VIOLATED, List.of(finding), Optional.empty(), Optional.empty());
     }
 }

@@ -16,7 +16,9 @@ final class EndedValues {
     static Stream<Finding> in(KeyHistory history) {
         Stream<Finding> reads = history.sights()
                 .filter(sight -> history.ends().of(sight.seen()).latest() < sight.from())
-                .filter(sight -> !history.circumstances().clockShifted().test(sight.operation()))
+                .filter(sight -> !history.circumstances()
+                        .clockShifted()
+                        .test(NearCachedReads.backdated(sight.operation(), history.circumstances())))
                 .map(sight -> finding(
                         history,
                         sight.operation(),

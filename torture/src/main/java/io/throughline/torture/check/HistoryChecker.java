@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -68,8 +69,14 @@ public final class HistoryChecker {
                         .map(KeyResult::key)
                         .toList(),
                 keys.stream().flatMap(key -> key.findings().stream()).toList(),
-                keys.stream()
-                        .flatMap(key -> key.stalest().stream())
-                        .max(Comparator.comparingLong(StalestRead::behind)));
+                stalest(keys, KeyResult::stalest),
+                stalest(keys, KeyResult::stalestNearCached));
+    }
+
+    private static Optional<StalestRead> stalest(
+            List<KeyResult> keys, Function<KeyResult, Optional<StalestRead>> ofKey) {
+        return keys.stream()
+                .flatMap(key -> ofKey.apply(key).stream())
+                .max(Comparator.comparingLong(StalestRead::behind));
     }
 }

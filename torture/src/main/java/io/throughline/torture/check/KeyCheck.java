@@ -33,7 +33,12 @@ final class KeyCheck {
         }
         Verdict unlessViolated = decided ? Verdict.GOOD : Verdict.NOT_DECIDED;
         Verdict verdict = findings.isEmpty() ? unlessViolated : Verdict.VIOLATED;
-        return new KeyResult(history.key(), verdict, List.copyOf(findings), StaleReads.stalest(history));
+        return new KeyResult(
+                history.key(),
+                verdict,
+                List.copyOf(findings),
+                StaleReads.stalest(history, false),
+                StaleReads.stalest(history, true));
     }
 
     /** One finding for each operation, under the most telling name, and one of each kind. */

@@ -9,11 +9,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Turns the operations of a key into steps: what each client was promised, written as moments and effects. All that is
- * promised to one kind of client and not to another stands here and in {@link DirectWrites}; the search knows nothing of it.
+ * promised to one kind of client and not to another stands here, in {@link DirectWrites} and in {@link NearCachedReads};
+ * the search knows nothing of it.
  */
 final class Obligations {
 
@@ -22,6 +24,7 @@ final class Obligations {
     private final Ends ends;
     private final List<Obligation> obligations = new ArrayList<>();
     private final Map<Integer, Integer> lastOfClient = new HashMap<>();
+    private final Map<Integer, CacheWrites> writesOfClient = new HashMap<>();
     private int nextId;
 
     private Obligations(List<Operation> history, Circumstances circumstances) {
@@ -42,14 +45,15 @@ final class Obligations {
         history.stream()
                 .sorted(Comparator.comparingLong(Operation::invoked).thenComparing(Operation::id))
                 .forEach(this::add);
-        CacheWrites cacheWrites = cacheWrites();
+        CacheWrites cacheWrites = writes(operation -> !direct.isDirect(operation));
         return obligations.stream().map(each -> ordered(each, cacheWrites)).toList();
     }
 
     private void add(Operation operation) {
         boolean twice =
                 !DirectWrites.isResilient(operation) && circumstances.moved().test(operation);
-        long behind = isBehind(operation) ? circumstances.stalenessOf(operation) : 0;
+        Operation sent = NearCachedReads.backdated(operation, circumstances);
+        long behind = operation.invoked() - sent.invoked() + (isBehind(sent) ? circumstances.stalenessOf(sent) : 0);
         List<Step> steps = new Moments(operation, nextId, behind, twice, ends).steps();
         nextId += steps.size();
         obligations.add(new Obligation(operation, steps));
@@ -65,9 +69,9 @@ final class Obligations {
                 && (ofBackup || circumstances.cutOff().test(operation) || direct.leaveBehind(operation));
     }
 
-    private CacheWrites cacheWrites() {
+    private CacheWrites writes(Predicate<Operation> those) {
         return new CacheWrites(obligations.stream()
-                .filter(each -> !direct.isDirect(each.operation()))
+                .filter(each -> those.test(each.operation()))
                 .flatMap(each -> each.steps().stream())
                 .filter(step -> step.changes() && step.mandatory())
                 .sorted(Comparator.comparingLong(Step::to))
@@ -87,13 +91,30 @@ final class Obligations {
     }
 
     private Step after(Step step, Operation operation, CacheWrites cacheWrites) {
+        Operation sent = NearCachedReads.backdated(operation, circumstances);
         List<Integer> acknowledged =
-                circumstances.cutOff().test(operation) ? List.of() : cacheWrites.lastBefore(operation.invoked());
-        // A resilient client never goes back behind what it wrote or read itself.
-        Integer own = DirectWrites.isResilient(operation) ? lastOfClient.get(operation.client()) : null;
+                circumstances.cutOff().test(sent) ? List.of() : cacheWrites.lastBefore(sent.invoked());
         List<Integer> all =
-                Stream.concat(acknowledged.stream(), Stream.ofNullable(own)).toList();
+                Stream.concat(acknowledged.stream(), own(operation).stream()).toList();
         return new Step(step.id(), step.operation(), step.from(), step.to(), step.mandatory(), step.effect(), all);
+    }
+
+    /** The ids of those steps of its own client that this operation must not go back behind. */
+    private List<Integer> own(Operation operation) {
+        if (NearCachedReads.includes(operation, circumstances)) {
+            return NearCachedReads.seesOwnWrites(operation, circumstances)
+                    ? writesOfClient
+                            .computeIfAbsent(operation.client(), this::droppingCopies)
+                            .lastBefore(operation.invoked())
+                    : List.of();
+        }
+        // Without a Near Cache, a resilient client never goes back behind what it wrote or read itself.
+        Integer last = DirectWrites.isResilient(operation) ? lastOfClient.get(operation.client()) : null;
+        return last == null ? List.of() : List.of(last);
+    }
+
+    private CacheWrites droppingCopies(int client) {
+        return writes(write -> write.client() == client && !NearCachedReads.leavesOwnCopy(write, circumstances));
     }
 
     private static Step lastMandatory(List<Step> steps) {

@@ -1,6 +1,7 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.check.KeyHistory.Sight;
+import io.throughline.torture.history.Operation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ final class OwnWrites {
             Overwriting own = ofClient.computeIfAbsent(client, unseen -> writesOf(client, history));
             return old
                     .replacedBy(read, own)
-                    .filter(write -> write.to() < notBefore(read))
+                    .filter(write -> write.to() < notBefore(read, history.circumstances()))
                     .map(write -> old.finding(
                             Kind.OWN_WRITE_LOST,
                             read,
@@ -28,13 +29,18 @@ final class OwnWrites {
         });
     }
 
-    private static long notBefore(Sight read) {
-        return DirectWrites.isResilient(read.operation()) ? read.operation().invoked() : read.from();
+    private static long notBefore(Sight read, Circumstances circumstances) {
+        Operation operation = read.operation();
+        boolean atOnce = NearCachedReads.includes(operation, circumstances)
+                ? NearCachedReads.seesOwnWrites(operation, circumstances)
+                : DirectWrites.isResilient(operation);
+        return atOnce ? operation.invoked() : read.from();
     }
 
     private static Overwriting writesOf(int client, KeyHistory history) {
         return new Overwriting(history.obligations().stream()
                 .filter(each -> each.operation().client() == client)
+                .filter(each -> !NearCachedReads.leavesOwnCopy(each.operation(), history.circumstances()))
                 .flatMap(each -> each.steps().stream()));
     }
 }

@@ -22,10 +22,12 @@ final class StaleReads {
                         .stream());
     }
 
-    static Optional<StalestRead> stalest(KeyHistory history) {
+    /** @param nearCached whether to look at the near-cached reads or at all others */
+    static Optional<StalestRead> stalest(KeyHistory history, boolean nearCached) {
         OldReads old = new OldReads(history);
         Overwriting writes = new Overwriting(history.steps());
         return history.reads()
+                .filter(read -> NearCachedReads.includes(read.operation(), history.circumstances()) == nearCached)
                 .flatMap(read -> old
                         .replacedBy(read, writes)
                         .filter(write -> write.to() < read.operation().invoked())

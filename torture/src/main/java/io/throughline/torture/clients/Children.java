@@ -34,7 +34,7 @@ public record Children(String python, Path folder, ValueTexts values) {
     private static final int CHECK_SECONDS = 20;
 
     /** A member of the grid within an application. */
-    public Seat embedded(TortureGrid grid, IntSupplier numbers, RunClock clock) {
+    public Seat embedded(TortureGrid grid, IntSupplier numbers, RunClock clock, boolean nearCache) {
         List<String> options = new ArrayList<>(JvmFlags.member());
         options.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC"));
         options.addAll(grid.embeddedJvmOptions());
@@ -44,7 +44,8 @@ public record Children(String python, Path folder, ValueTexts values) {
                 grid.local().directory().config().toString(),
                 Integer.toString(grid.embeddedPort()),
                 Long.toString(clock.origin()),
-                values.name());
+                values.name(),
+                Boolean.toString(nearCache));
         List<String> command = JavaCommand.of(options, List.of(), EmbeddedClient.class, arguments);
         return seat(ClientKind.EMBEDDED, command, numbers, clock);
     }

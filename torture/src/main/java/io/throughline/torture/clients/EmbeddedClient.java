@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.Throughline;
 import io.throughline.torture.format.ValueTexts;
+import io.throughline.torture.history.MapName;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -26,7 +27,10 @@ public final class EmbeddedClient {
 
     private EmbeddedClient() {}
 
-    /** @param arguments folder of the configuration, port of the member, origin of the run's clock, {@link ValueTexts} */
+    /**
+     * @param arguments folder of the configuration, port of the member, origin of the run's clock, {@link ValueTexts}, and whether the
+     *     member has a Near Cache
+     */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         System.setOut(System.err); // for the log
@@ -34,17 +38,29 @@ public final class EmbeddedClient {
         Config config =
                 Config.loadFromFile(new File(folder.toFile(), "hazelcast.yaml")).setInstanceName("embedded");
         config.getNetworkConfig().setPort(Integer.parseInt(arguments[1])).setPortAutoIncrement(false);
-        HazelcastInstance member =
-                Throughline.open(folder.resolve("throughline.yaml")).join(config);
+        RunClock clock = new RunClock(Long.parseLong(arguments[2]));
+        Throughline throughline = Throughline.open(folder.resolve("throughline.yaml"));
+        HazelcastInstance member = Boolean.parseBoolean(arguments[4])
+                ? joinWithNearCaches(throughline, config, clock)
+                : throughline.join(config);
         TimedCalls calls = new TimedCalls(
                 CallsByMap.of(ValueTexts.valueOf(arguments[3]), (map, values) -> new MapCalls(member, map, values)),
-                new RunClock(Long.parseLong(arguments[2])));
+                clock);
         serve(member, calls, answers);
         if (!member.getLifecycleService().isRunning()) {
             System.exit(FENCED);
         }
         member.shutdown();
         System.exit(0);
+    }
+
+    private static HazelcastInstance joinWithNearCaches(Throughline throughline, Config config, RunClock clock) {
+        for (MapName map : MapName.values()) {
+            throughline.nearCache(map.text());
+        }
+        HazelcastInstance member = throughline.join(config);
+        InvalidationLoss.inject(member, clock);
+        return member;
     }
 
     private static void serve(HazelcastInstance member, TimedCalls calls, PrintStream answers)

@@ -33,6 +33,7 @@ public final class JsonForm {
         root.withArray("clients");
         result.clients().forEach(activity -> root.withArray("clients").add(activity(activity)));
         check.stalest().ifPresent(stalest -> root.set("stalestRead", stalest(stalest)));
+        check.stalestNearCached().ifPresent(stalest -> root.set("stalestNearCachedRead", stalest(stalest)));
         root.withArray("findings");
         check.findings().forEach(finding -> root.withArray("findings").add(finding(finding)));
         return root;

@@ -2,6 +2,7 @@ package io.throughline.torture.page;
 
 import io.throughline.torture.check.CheckResult;
 import io.throughline.torture.check.Finding;
+import io.throughline.torture.check.StalestRead;
 import io.throughline.torture.check.Wording;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
@@ -79,15 +80,19 @@ public final class TextSummary {
         line("");
         result.check()
                 .stalest()
-                .ifPresentOrElse(
-                        stalest -> line(
-                                "Stalest read: %.3f s behind, key %s, operation %d (%s client %d).",
-                                stalest.behind() / 1e9,
-                                stalest.read().key(),
-                                stalest.read().id(),
-                                named(stalest.read().kind()),
-                                stalest.read().client()),
-                        () -> line("Stalest read: none was behind."));
+                .ifPresentOrElse(read -> stalest("read", read), () -> line("Stalest read: none was behind."));
+        result.check().stalestNearCached().ifPresent(read -> stalest("near-cached read", read));
+    }
+
+    private void stalest(String what, StalestRead stalest) {
+        line(
+                "Stalest %s: %.3f s behind, key %s, operation %d (%s client %d).",
+                what,
+                stalest.behind() / 1e9,
+                stalest.read().key(),
+                stalest.read().id(),
+                named(stalest.read().kind()),
+                stalest.read().client());
     }
 
     private void finding(Finding finding) {

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * p1 put d 500      20..21          with a time to live of 500 ms; a replace takes one too
  * p1 list d         22..23          entrySet returned d for the key
  * p1 size 1         24..25          size returned 1
+ * p1 commit e       26..27          a transaction wrote e
+ * p1 locked e f     28..29          lock, a get that returned e, a set of f, and unlock
  * </pre>
  *
  * Ids count from 0. The time to live is 5,000 ms.
@@ -101,6 +103,8 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
             case "backup" -> Call.READ_BACKUP;
             case "list" -> Call.ENTRY_SET;
             case "size" -> Call.SIZE;
+            case "commit" -> Call.TRANSACTION;
+            case "locked" -> Call.LOCK;
             default -> Call.SINGLE;
         };
     }
@@ -118,10 +122,10 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
     private static Action action(String name, String[] words) {
         return switch (name) {
             case "get", "backup", "list" -> new Action.Get(value(words[0]));
-            case "put" -> new Action.Put(words[0], ttl(words, 1));
+            case "put", "commit" -> new Action.Put(words[0], ttl(words, 1));
             case "size" -> new Action.Count(Integer.parseInt(words[0]));
             case "remove" -> new Action.Remove();
-            case "swap" -> new Action.Swap(value(words[0]), words[1]);
+            case "swap", "locked" -> new Action.Swap(value(words[0]), words[1]);
             case "removeAll" -> new Action.Unreported(new Action.Remove());
             case "passed" -> new Action.Unreported(new Action.Swap(null, words[0]));
             case "inc" -> new Action.Increment(Long.parseLong(words[0]));
