@@ -117,6 +117,7 @@ class SerializedMapsTest {
                           orders: {key-format: any, value-format: any}
                           routed: {key-format: any, value-format: any}
                           intercepted: {value-format: any}
+                          destroyed: {value-format: text}
                           near: {key-format: any, value-format: any}
                           customers:
                             table: customers
@@ -137,11 +138,13 @@ class SerializedMapsTest {
                 .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
         member = Throughline.open(settings, new SimpleMeterRegistry())
                 .nearCache("near")
+                .nearCache("destroyed")
                 .join(config);
         ClientConfig clientConfig = new ClientConfig()
                 .setClusterName(config.getClusterName())
                 .addNearCacheConfig(new NearCacheConfig("orders"));
         NearCaches.enable(clientConfig, "near");
+        NearCaches.enable(clientConfig, "destroyed");
         clientConfig
                 .getNetworkConfig()
                 .addAddress("127.0.0.1:"
@@ -165,7 +168,7 @@ class SerializedMapsTest {
             for (ResilientGrid each : List.of(grid, embedded)) {
                 ResilientKeyedMap<OrderKey, Order> near = each.map("near", OrderKey.class);
                 IMap<OrderKey, Order> plain = (each.equals(grid) ? client : member).getMap("near");
-                Order order = new Order(each.toString(), 1);
+                Order order = new Order(each.equals(grid) ? "client" : "member", 1);
 
                 near.put(key, order);
 
@@ -174,6 +177,28 @@ class SerializedMapsTest {
                     return plain.getLocalMapStats().getNearCacheStats().getHits() > 0;
                 });
                 assertThat(plain.get(key)).isEqualTo(order);
+            }
+        }
+    }
+
+    @Test
+    void a_map_that_was_destroyed_gets_a_near_cache_that_is_used_and_invalidated() {
+        for (HazelcastInstance reader : List.of(client, member)) {
+            try (ResilientGrid own = ResilientGrid.open(reader, settings, new SimpleMeterRegistry())) {
+                ResilientMap<String> resilient = own.map("destroyed");
+                reader.getMap("destroyed").destroy();
+                IMap<String, String> plain = reader.getMap("destroyed");
+                String key = reader.getName();
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> resilient.get(key).value() == null
+                                && plain.getLocalMapStats().getNearCacheStats().getHits() > 0);
+
+                (reader.equals(client) ? member : client).getMap("destroyed").set(key, "new");
+
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() ->
+                                plain.getLocalMapStats().getNearCacheStats().getInvalidations() > 0);
+                assertThat(resilient.get(key).value()).isEqualTo("new");
             }
         }
     }
