@@ -12,6 +12,7 @@ import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
+import com.hazelcast.nearcache.NearCacheStats;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.partition.PartitionAware;
@@ -186,18 +187,18 @@ class SerializedMapsTest {
         for (HazelcastInstance reader : List.of(client, member)) {
             try (ResilientGrid own = ResilientGrid.open(reader, settings, new SimpleMeterRegistry())) {
                 ResilientMap<String> resilient = own.map("destroyed");
-                reader.getMap("destroyed").destroy();
-                IMap<String, String> plain = reader.getMap("destroyed");
+                client.getMap("destroyed").destroy();
+                NearCacheStats copies =
+                        reader.getMap("destroyed").getLocalMapStats().getNearCacheStats();
                 String key = reader.getName();
                 await().atMost(Duration.ofSeconds(30))
-                        .until(() -> resilient.get(key).value() == null
-                                && plain.getLocalMapStats().getNearCacheStats().getHits() > 0);
+                        .until(() -> resilient.get(key).value() == null && copies.getHits() > 0);
 
                 (reader.equals(client) ? member : client).getMap("destroyed").set(key, "new");
 
+                // Hazelcast counts the expiry of a copy as an invalidation, too.
                 await().atMost(Duration.ofSeconds(30))
-                        .until(() ->
-                                plain.getLocalMapStats().getNearCacheStats().getInvalidations() > 0);
+                        .until(() -> copies.getInvalidationRequests() > copies.getExpirations());
                 assertThat(resilient.get(key).value()).isEqualTo("new");
             }
         }
