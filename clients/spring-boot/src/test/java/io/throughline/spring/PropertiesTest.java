@@ -26,6 +26,7 @@ class PropertiesTest {
                         "throughline.cache.time-to-live",
                         "throughline.file",
                         "throughline.hazelcast-file",
-                        "throughline.mode");
+                        "throughline.mode",
+                        "throughline.near-cache");
     }
 }
