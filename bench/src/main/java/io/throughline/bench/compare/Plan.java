@@ -69,20 +69,12 @@ public record Plan(
             case EMPTY, NO_STORE -> !workload.cold() && !workload.delayed() && workload != Workload.ZIPF;
             // Its entries do not expire between the steps, so no key would be cold.
             case KEPT -> !workload.cold();
-            // Its puts are too slow to bring the keys into memory before the first of them expire.
+            // Their puts are too slow to bring the keys into memory before the first of them expire.
+            case GENERIC -> !workload.cached();
             case TABLE_GENERIC -> includes(Peer.TABLE, workload) && !workload.cached();
             case TABLE, TABLE_JDBC -> workload.entries() == 1 && workload != Workload.DELETE && !workload.delayed();
-            case THROUGHLINE,
-                    STANDBYS,
-                    OBJECTS,
-                    NEAR,
-                    MAPSTORE,
-                    MAPSTORE_271,
-                    JDBC,
-                    LOOK_ASIDE,
-                    GENERIC,
-                    IGNITE,
-                    INFINISPAN -> true;
+            case THROUGHLINE, STANDBYS, OBJECTS, NEAR, MAPSTORE, MAPSTORE_271, JDBC, LOOK_ASIDE, IGNITE, INFINISPAN ->
+                true;
         };
     }
 

@@ -191,6 +191,7 @@ final class ComparisonResultTest {
     @Test
     void a_limit_is_measured_where_it_is_one() {
         assertThat(PLAN.includes(Peer.EMPTY, Workload.READ_COLD)).isFalse();
+        assertThat(PLAN.includes(Peer.GENERIC, Workload.READ_CACHED)).isFalse();
         assertThat(PLAN.includes(Peer.BATCHES, Workload.PUT)).isTrue();
         assertThat(PLAN.includes(Peer.BATCHES, Workload.MIXED)).isFalse();
     }
