@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.OneServerGrid;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.schema.UserTables;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +27,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The triggers and the table of notes, on a shard without members. */
+/** The triggers and the table of notes, without a member that reads them. */
 @ExtendWith(SharedShards.class)
 class ChangeReaderTest {
 
@@ -106,5 +112,49 @@ class ChangeReaderTest {
         shop.execute("DROP TABLE throughline.change; " + update);
         SchemaMigration.removeTriggers(config, owner);
         assertThat(shop.query(TRIGGERS)).isEmpty();
+    }
+
+    @Test
+    void a_partition_whose_detaching_has_begun_changes_the_fingerprint(GridDatabase database) throws SQLException {
+        Shop shop = Shop.create(database, """
+                CREATE TABLE items (id integer PRIMARY KEY, count integer) PARTITION BY LIST (id);
+                CREATE TABLE first_items PARTITION OF items FOR VALUES IN (1);
+                GRANT USAGE ON SCHEMA shop TO throughline_owner;
+                GRANT TRIGGER ON items, first_items TO throughline_owner""");
+        GridConfig config = database.config(database.yaml() + Shop.map("items", "outside-writes: seen-at-once"));
+        SchemaMigration.migrate(config);
+        GridMapConfig items = UserTables.lookUp(config).map("items").orElseThrow();
+
+        try (Connection connection = database.connect(Shop.SHARD);
+                Statement statement = connection.createStatement();
+                Connection reading = shop.begin("SELECT FROM shop.items")) {
+            TableCatalog attached = TableCatalog.read(connection, items);
+
+            // The first step hides the partition's rows. The second one waits for the open transaction, and gives up.
+            statement.execute("SET lock_timeout = '100ms'");
+            assertThatThrownBy(() ->
+                            statement.execute("ALTER TABLE shop.items DETACH PARTITION shop.first_items CONCURRENTLY"))
+                    .hasMessageContaining("lock timeout");
+
+            assertThat(TableCatalog.read(connection, items).fingerprint()).isNotEqualTo(attached.fingerprint());
+            reading.commit();
+        }
+    }
+
+    @Test
+    void a_transaction_that_was_prepared_before_the_reader_connected_delays_its_start()
+            throws SQLException, IOException {
+        try (HandMadeServer server = HandMadeServer.start("max_prepared_transactions = 1");
+                OneServerGrid grid = new OneServerGrid(server, "durability: single\n")) {
+            String watched = Files.readString(grid.settings()).replace("kv: {", "kv: {outside-writes: seen-at-once, ");
+            SchemaMigration.migrate(new GridConfigReader().read(Files.writeString(grid.settings(), watched)));
+            grid.execute("BEGIN", "PREPARE TRANSACTION 'early'");
+
+            try (ChangeReader reader = new ChangeReader(server.connect(grid.database()))) {
+                assertThat(reader.start()).isFalse();
+                grid.execute("COMMIT PREPARED 'early'");
+                assertThat(reader.start()).isTrue();
+            }
+        }
     }
 }
