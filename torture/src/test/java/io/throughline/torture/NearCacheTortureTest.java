@@ -3,10 +3,6 @@ package io.throughline.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.throughline.cli.GridMain;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,23 +12,9 @@ final class NearCacheTortureTest {
 
     @Test
     void gets_are_behind_but_within_the_bound() throws Exception {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
+        JsonNode report =
+                Tortures.passed("--near-cache", "--faults=none", "--seconds=20", "--seed=5", "--clients=java,java");
 
-        int exitCode = GridMain.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(
-                        "torture",
-                        "--near-cache",
-                        "--faults=none",
-                        "--seconds=20",
-                        "--seed=5",
-                        "--clients=java,java",
-                        "--json");
-
-        assertThat(exitCode).as(err + out.toString()).isZero();
-        JsonNode report = new ObjectMapper().readTree(out.toString());
         assertThat(report.path("nearCachedClients")).hasSize(1);
         assertThat(report.path("stalestNearCachedRead").path("behindMillis").doubleValue())
                 .isPositive();

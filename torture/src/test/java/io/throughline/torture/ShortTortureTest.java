@@ -3,11 +3,7 @@ package io.throughline.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.throughline.cli.GridMain;
 import io.throughline.torture.nemesis.FaultName;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,27 +30,16 @@ final class ShortTortureTest {
                 .map(FaultName::text)
                 .toList();
         Path page = folder.resolve("torture.html");
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
+        JsonNode report = Tortures.passed(
+                "--once",
+                "--seconds=600",
+                "--seed=" + SEED,
+                "--key-format=long",
+                "--value-format=any",
+                "--clients=java,java,resilient,resilient,embedded,strategy",
+                "--faults=" + String.join(",", faults),
+                "--html=" + page);
 
-        int exitCode = GridMain.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(
-                        "torture",
-                        "--once",
-                        "--seconds=600",
-                        "--seed=" + SEED,
-                        "--key-format=long",
-                        "--value-format=any",
-                        "--clients=java,java,resilient,resilient,embedded,strategy",
-                        "--faults=" + String.join(",", faults),
-                        "--html=" + page,
-                        "--json");
-        System.out.println(err + out.toString());
-
-        assertThat(exitCode).as(err + out.toString()).isZero();
-        JsonNode report = new ObjectMapper().readTree(out.toString());
         List<String> met = new ArrayList<>();
         report.path("faults").forEach(fault -> met.add(fault.path("name").asText()));
         assertThat(met).containsExactlyInAnyOrderElementsOf(faults);

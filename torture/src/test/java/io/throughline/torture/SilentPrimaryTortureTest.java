@@ -3,10 +3,6 @@ package io.throughline.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.throughline.cli.GridMain;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,26 +12,15 @@ final class SilentPrimaryTortureTest {
 
     @Test
     void members_find_the_new_primary_and_every_promise_is_kept() throws Exception {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
+        JsonNode report = Tortures.passed(
+                "--once",
+                "--seconds=600",
+                "--seed=5",
+                "--key-format=text",
+                "--value-format=text",
+                "--clients=java,resilient",
+                "--faults=silence-primary");
 
-        int exitCode = GridMain.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(
-                        "torture",
-                        "--once",
-                        "--seconds=600",
-                        "--seed=5",
-                        "--key-format=text",
-                        "--value-format=text",
-                        "--clients=java,resilient",
-                        "--faults=silence-primary",
-                        "--json");
-        System.out.println(err + out.toString());
-
-        assertThat(exitCode).as(err + out.toString()).isZero();
-        JsonNode report = new ObjectMapper().readTree(out.toString());
         assertThat(report.path("faults").path(0).path("target").asText()).startsWith("shard-");
         assertThat(report.path("nodesRead").intValue()).isEqualTo(6);
     }
