@@ -1,5 +1,5 @@
 # The whole grid on one machine with Docker: docker compose up --wait
-# What runs, how to reach it, what to set and what a failover costs: docs/containers.md
+# What runs, how to reach it, what to set and what a failover costs: docs/operations/containers.md
 name: throughline
 
 x-service: &service
@@ -165,7 +165,7 @@ services:
       shard-2-c: {condition: service_healthy}
     deploy: {resources: {limits: {cpus: "1", memory: 256m, pids: 128}}}
 
-  # More members: docs/containers.md. Each takes a client port and a health port from the ranges, which have as many as there
+  # More members: docs/operations/containers.md. Each takes a client port and a health port from the ranges, which have as many as there
   # are members: from a longer one a container that is started again would get another port each time.
   member:
     <<: *service
@@ -192,7 +192,7 @@ services:
       <<: *check
       test: [CMD, health, "9701", /health/ready]
       start_period: 120s
-    # Members stop before the shards, and hand their partitions over first (docs/members.md).
+    # Members stop before the shards, and hand their partitions over first (docs/operations/members.md).
     stop_grace_period: 150s
     deploy: {resources: {limits: {cpus: "2", memory: 1g, pids: 2048}}}
 
@@ -270,7 +270,7 @@ services:
       interval: 10s
     deploy: {resources: {limits: {cpus: "1", memory: 512m, pids: 256}}}
 
-  # http://127.0.0.1:8080 (docs/management-center.md). It keeps its settings and its history in /data.
+  # http://127.0.0.1:8080 (docs/operations/management-center.md). It keeps its settings and its history in /data.
   management-center:
     <<: *service
     image: ${MANAGEMENT_CENTER_IMAGE:-hazelcast/management-center:5.11.0}

@@ -8,7 +8,7 @@
   <name>Throughline</name>
   <description>A write-through data grid: Hazelcast in front of sharded, synchronously replicated PostgreSQL.</description>
 
-  <!-- In the order of docs/architecture.md. Maven derives the order of the build from the dependencies. -->
+  <!-- In the order of docs/internals/architecture.md. Maven derives the order of the build from the dependencies. -->
   <modules>
     <!-- The product -->
     <module>mapstore</module>
@@ -74,7 +74,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
 
-    <!-- Without it every CompletableFuture callback gets a thread of its own on two cores (docs/threads.md). -->
+    <!-- Without it every CompletableFuture callback gets a thread of its own on two cores (docs/internals/threads.md). -->
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>

@@ -1,26 +1,26 @@
 # yaml-language-server: $schema=throughline.schema.json
 
 # What Throughline adds to a Hazelcast member: where the shards are, and which maps are written through to them.
-# Every key with its bounds and reasons: docs/configuration.md. Keys that are commented out show their default.
+# Every key with its bounds and reasons: docs/reference/configuration.md. Keys that are commented out show their default.
 
 # grid: throughline               # the grid's name
 # partitions: 271                 # the same as hazelcast.partition.count in hazelcast.yaml; fixed once the grid is made
 # members: 3                      # the size that the cluster is meant to have; a majority of it must be heard to serve
-# strict-lease: false             # true: what a member that was lost had owned is not written for one TTL (docs/writers.md)
+# strict-lease: false             # true: what a member that was lost had owned is not written for one TTL (docs/internals/writers.md)
 # durability: standbys            # who keeps a second copy: standbys, provider (a managed service) or single (nobody)
 
 # What becomes of a map that neither this file nor hazelcast.yaml names, such as a misspelt one. refuse: its operations fail, with
 # the names that there are. memory: Hazelcast keeps it in memory and nowhere else, for plain caches beside the grid.
-# With store it is written through, whatever the types of its keys and values (docs/patterns.md).
+# With store it is written through, whatever the types of its keys and values (docs/guides/objects.md).
 undeclared-maps: refuse
 
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
-# A map can have a value of its own for this key and the next (docs/whole-maps.md, docs/expiry.md).
+# A map can have a value of its own for this key and the next (docs/guides/whole-maps.md, docs/guides/expiry.md).
 whole-map-calls: stored
 # entry-ttl: memory               # row: the time to live that a put gives an entry ends it for good
 
 # For entry processors and other classes of your own, put their jars into the folder member-jars beside this file, and add a line
-# such as "allowed-packages: [com.example.orders]" (docs/members.md).
+# such as "allowed-packages: [com.example.orders]" (docs/operations/members.md).
 
 database:
   # name: throughline             # the database, of the same name on every shard
@@ -63,7 +63,7 @@ shards:
 #   max-clock-skew: 60s           # how far ahead of a shard's clock a resilient client's deadline may be
 #   tombstone-retention: 1h       # how long a deleted key is remembered, so that no late attempt brings it back
 
-# For resilient clients, which read this file too (docs/attempts.md); members read overlay only.
+# For resilient clients, which read this file too (docs/internals/attempts.md); members read overlay only.
 # fallback:
 #   cache-timeout: 250ms          # how long an operation waits for the cache
 #   direct-timeout: 15s           # how long it may take at its shard
@@ -71,7 +71,7 @@ shards:
 #   connections: 4                # of one client to one shard, at most
 #   queue-limit: 1000             # operations waiting for one shard in one client; past it one is refused
 
-# Changes that make Hazelcast faster (docs/stock-member.md). Set one to false if you suspect it of a fault. No promise depends on them.
+# Changes that make Hazelcast faster (docs/guides/stock-member.md). Set one to false if you suspect it of a fault. No promise depends on them.
 # speed-ups:
 #   stacked-stores: true
 #   early-loads: true
@@ -82,7 +82,7 @@ shards:
 #   inline-backup-acks: true
 #   prompt-migrations: true
 
-# The page on each member's health port (docs/console.md).
+# The page on each member's health port (docs/operations/console.md).
 # console:
 #   enabled: true
 #   show-values: false            # true: whoever reaches that port can read the value of any key
@@ -99,7 +99,7 @@ maps:
     # max-value-bytes: 1048576    # a larger value is refused before anything is sent
     # read-from: primary          # where it differs from read.from
     # initial-load: none          # or recent, all: rows that are brought into memory when the grid starts
-    # outside-writes: after-ttl   # or seen-at-once: triggers tell the members what SQL changes (docs/outside-writes.md)
+    # outside-writes: after-ttl   # or seen-at-once: triggers tell the members what SQL changes (docs/guides/sql.md)
   documents:
     value-format: json
   blobs:

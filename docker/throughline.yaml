@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../config/throughline.schema.json
 
-# throughline.yaml for docker-compose.yml. Every key with its bounds and reasons: docs/configuration.md.
+# throughline.yaml for docker-compose.yml. Every key with its bounds and reasons: docs/reference/configuration.md.
 
 # The size that the grid is meant to have. Starting more with --scale needs no change here, but a majority of this many
 # must be heard: for a grid of five, say five.
@@ -22,7 +22,7 @@ connections:
   tls: verify-full
   root-certificate: secrets/shards-ca.crt
 
-# A primary whose machine is gone is replaced within Patroni's ttl of 20 s and a few more (docs/containers.md): with these a
+# A primary whose machine is gone is replaced within Patroni's ttl of 20 s and a few more (docs/operations/containers.md): with these a
 # store, a load and a direct operation outlast it, and a failover is a pause and not an error.
 write:
   timeout: 45s

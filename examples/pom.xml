@@ -34,7 +34,7 @@
                 <classpathPrefix>lib/</classpathPrefix>
               </manifest>
               <manifestEntries>
-                <!-- What Hazelcast asks for (docs/embedded.md). -->
+                <!-- What Hazelcast asks for (docs/guides/embedded.md). -->
                 <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
                 <Add-Opens>java.base/java.lang java.base/sun.nio.ch java.management/sun.management jdk.management/com.sun.management.internal</Add-Opens>
               </manifestEntries>

@@ -9,7 +9,7 @@
   <artifactId>release</artifactId>
   <packaging>pom</packaging>
   <name>Throughline release</name>
-  <description>What is unpacked on a machine without Maven: target/throughline-VERSION.tar.gz and .zip (docs/install.md).</description>
+  <description>What is unpacked on a machine without Maven: target/throughline-VERSION.tar.gz and .zip (docs/start/install.md).</description>
 
   <properties>
     <skipTests>false</skipTests>

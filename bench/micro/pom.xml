@@ -9,7 +9,7 @@
   </parent>
   <artifactId>bench-micro</artifactId>
   <name>Throughline bench micro</name>
-  <description>JMH on the hot pieces of a put (docs/performance.md). A module of its own, so that JMH is on nobody's class path.</description>
+  <description>JMH on the hot pieces of a put (docs/reference/performance.md). A module of its own, so that JMH is on nobody's class path.</description>
 
   <properties>
     <jmh.version>1.37</jmh.version>

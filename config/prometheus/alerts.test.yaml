@@ -85,7 +85,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, code: DATABASE_REFUSED}
             exp_annotations:
-              summary: "2 operations a second fail with DATABASE_REFUSED (docs/errors.md)"
+              summary: "2 operations a second fail with DATABASE_REFUSED (docs/reference/errors.md)"
       - alertname: CommitsSlow
         eval_time: 5m40s
         exp_alerts:

@@ -25,14 +25,14 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.member }} uses {{ $value | humanizePercentage }} of its heap (docs/sizing.md)"
+          summary: "{{ $labels.member }} uses {{ $value | humanizePercentage }} of its heap (docs/operations/sizing.md)"
       - alert: OperationsFail
         # But for codes that are the caller's mistake, and those by which a resilient client goes on to the shard.
         expr: sum by (code) (rate(throughline_refusals_total{code!~"KEY_.*|VALUE_.*|MAP_UNDECLARED|ATTEMPT_.*"}[1m])) > 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value | humanize }} operations a second fail with {{ $labels.code }} (docs/errors.md)"
+          summary: "{{ $value | humanize }} operations a second fail with {{ $labels.code }} (docs/reference/errors.md)"
 
   - name: shards
     rules:

@@ -69,7 +69,7 @@ hazelcast:
     blobs: *written-through
 
   # Not here: the split-brain protection "throughline-majority", which Throughline adds to every map by itself, since its
-  # minimum follows from "members" in throughline.yaml. A stock member spells it out (docs/stock-member.md).
+  # minimum follows from "members" in throughline.yaml. A stock member spells it out (docs/guides/stock-member.md).
 
   executor-service:
     # Stores and loads run here, one thread for each partition that this member may own: with fewer, a shard that is
@@ -168,14 +168,14 @@ hazelcast:
     hazelcast.merge.next.run.delay.seconds: 10
     # No member answers reads of a partition that is on its way: the next owner may have taken a write already.
     hazelcast.partition.migration.stale.read.disabled: true
-    # A new member, whose code isn't compiled yet, gets its partitions gradually (docs/members.md). Hazelcast's default is 10, and
+    # A new member, whose code isn't compiled yet, gets its partitions gradually (docs/operations/members.md). Hazelcast's default is 10, and
     # the second line keeps that for the repair of copies, which would follow the first.
     hazelcast.partition.max.parallel.migrations: 2
     hazelcast.partition.max.parallel.replications: 10
     # A put waits this long for a silent backup: at least one TTL.
     hazelcast.operation.backup.timeout.millis: 5000
     # An expired entry stays in memory until it is swept. As Hazelcast comes, a sweep takes 12 of 271 partitions every 5 s
-    # and a tenth of each: at 2,500 puts/s practically nothing was swept within 90 s (docs/sizing.md). This sweeps
+    # and a tenth of each: at 2,500 puts/s practically nothing was swept within 90 s (docs/operations/sizing.md). This sweeps
     # everything every second, for no more processor time.
     hazelcast.internal.map.expiration.task.period.seconds: 1
     hazelcast.internal.map.expiration.cleanup.percentage: 100

@@ -1,4 +1,4 @@
-# kubectl apply -k deploy/kubernetes, after what docs/kubernetes.md asks for: the operator, two secrets, the members' image.
+# kubectl apply -k deploy/kubernetes, after what docs/operations/kubernetes.md asks for: the operator, two secrets, the members' image.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: throughline

@@ -109,7 +109,7 @@ spec:
             - name: health
               containerPort: 9701
           env:
-            # grid-member's options (docs/members.md).
+            # grid-member's options (docs/operations/members.md).
             - name: THROUGHLINE_CONFIG
               value: /etc/throughline
             - name: THROUGHLINE_NAME

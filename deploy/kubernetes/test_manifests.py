@@ -148,7 +148,7 @@ def mounted_secret(container: dict, file: Path) -> str:
     volume = next(mount["name"] for mount in container["volumeMounts"] if mount["mountPath"] == str(file.parent))
     secret = next(volume_["secret"] for volume_ in POD["volumes"] if volume_["name"] == volume)
     assert secret["items"] == [{"key": "password", "path": file.name}]
-    assert f"`{secret['secretName']}`" in (PROJECT / "docs" / "kubernetes.md").read_text()
+    assert f"`{secret['secretName']}`" in (PROJECT / "docs" / "operations" / "kubernetes.md").read_text()
     return secret["secretName"]
 
 

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../config/throughline.schema.json
-# Every key with its bounds and reasons: docs/configuration.md.
+# Every key with its bounds and reasons: docs/reference/configuration.md.
 
 members: 3
 

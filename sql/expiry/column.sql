@@ -1,4 +1,4 @@
--- Prepares the table of a map with entry-ttl: row (docs/expiry.md). It runs after the migrations
+-- Prepares the table of a map with entry-ttl: row (docs/guides/expiry.md). It runs after the migrations
 -- of such a map and leaves no trace in the history. So an existing map can be switched, and other maps need no migration.
 DO $$
 BEGIN

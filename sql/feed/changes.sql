@@ -1,4 +1,4 @@
--- The change feed of a shard (docs/outside-writes.md). It is created only where a map has outside-writes: seen-at-once.
+-- The change feed of a shard (docs/guides/sql.md). It is created only where a map has outside-writes: seen-at-once.
 -- Both relations are unlogged, because members forget what they hold whenever they connect anew, as they do after a
 -- crash or a failover. So the feed writes no WAL, and no publication includes it.
 DO $$

@@ -1,4 +1,4 @@
-"""docs/clients.md and README.md show programs; they are run as they stand there, against this grid."""
+"""docs/guides/clients.md and README.md show programs; they are run as they stand there, against this grid."""
 
 import re
 from pathlib import Path
@@ -11,7 +11,7 @@ from grid_under_test import GridUnderTest
 from shards import Shards
 
 README = Path(__file__).parents[1] / "README.md"
-PAGE = Path(__file__).parents[3] / "docs" / "clients.md"
+PAGE = Path(__file__).parents[3] / "docs" / "guides" / "clients.md"
 
 
 def test_the_program_on_the_page_runs(grid: GridUnderTest, shards: Shards, capsys: pytest.CaptureFixture[str]):

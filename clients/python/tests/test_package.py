@@ -66,7 +66,7 @@ def test_every_public_name_is_still_there():
     # A call that has gained an optional parameter is listed with and without it.
     names |= {name.replace(", ttl)", ")").replace(", near_cached_maps,", ",") for name in names}
     assert sorted(names) == promised, (
-        "keep what is gone, and add what is new to docs/public/python.txt (docs/compatibility.md)"
+        "keep what is gone, and add what is new to docs/public/python.txt (docs/reference/compatibility.md)"
     )
 
 

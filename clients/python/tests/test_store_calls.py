@@ -1,4 +1,4 @@
-"""What each call makes the members send to the shards: the table of docs/clients.md."""
+"""What each call makes the members send to the shards: the table of docs/guides/clients.md."""
 
 from typing import Any, Callable
 

@@ -182,7 +182,7 @@ class MapOperations(Generic[V]):
                 "the map does not store a time to live with its rows",
                 "Leave the time to live out, because the rows of your own table do not expire."
                 if self.settings.shape
-                else "Set entry-ttl: row for the map in throughline.yaml (docs/expiry.md).",
+                else "Set entry-ttl: row for the map in throughline.yaml (docs/guides/expiry.md).",
             )
         ttl_millis = time_to_live.PERMANENT if ttl is None else time_to_live.millis(ttl)
         fields = self._fields(route, value)

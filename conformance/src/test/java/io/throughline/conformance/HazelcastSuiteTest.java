@@ -173,7 +173,7 @@ class HazelcastSuiteTest {
 
     @Test
     void the_page_of_limits_names_every_known_difference() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/limits.md")))
+        assertThat(Files.readString(Path.of("../docs/reference/limits.md")))
                 .contains(EXPECTED)
                 .contains(FAILING_UNRUN);
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** This version opens what earlier releases stored (docs/compatibility.md). The data's README says how they made it. */
+/** This version opens what earlier releases stored (docs/reference/compatibility.md). The data's README says how they made it. */
 @ExtendWith(Grids.class)
 @ParameterizedClass
 @ValueSource(strings = {"6f123ea", "0.1.0"})

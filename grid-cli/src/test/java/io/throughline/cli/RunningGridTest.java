@@ -100,7 +100,7 @@ class RunningGridTest {
         }
 
         assertThat(printed)
-                .as("keep what is gone: docs/compatibility.md")
+                .as("keep what is gone: docs/reference/compatibility.md")
                 .containsAll(Files.readAllLines(Path.of("../docs/public/json.txt")));
     }
 

@@ -285,7 +285,8 @@ class ResilientMapTest {
                 .filter(line -> line.startsWith("throughline.client."))
                 .toList();
         assertThat(counted.distinct())
-                .as("keep what is gone, and add what is new to docs/public/metrics.txt (docs/compatibility.md)")
+                .as(
+                        "keep what is gone, and add what is new to docs/public/metrics.txt (docs/reference/compatibility.md)")
                 .containsExactlyInAnyOrderElementsOf(promised);
     }
 }

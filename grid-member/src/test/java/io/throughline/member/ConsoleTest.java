@@ -195,7 +195,8 @@ class ConsoleTest {
             collect("", document(1, "?since=0"), fields);
             collect("where.", json(get(1, "/console/where.json?map=kv&key=a")), fields);
             assertThat(fields)
-                    .as("keep what is gone, and add what is new to docs/public/console.txt (docs/compatibility.md)")
+                    .as(
+                            "keep what is gone, and add what is new to docs/public/console.txt (docs/reference/compatibility.md)")
                     .containsExactlyElementsOf(Files.readAllLines(Path.of("../docs/public/console.txt")));
         });
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The example of docs/embedded.md: this JVM is the application, and a member of the grid itself. */
+/** The example of docs/guides/embedded.md: this JVM is the application, and a member of the grid itself. */
 @ExtendWith(SharedGrid.Once.class)
 class EmbeddedMemberExampleTest {
 

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/metrics.md, beside the names that are promised and the alerts. */
+/** docs/operations/metrics.md, beside the names that are promised and the alerts. */
 class MetricsPageTest {
 
-    private static final Path PAGE = Path.of("../docs/metrics.md");
+    private static final Path PAGE = Path.of("../docs/operations/metrics.md");
 
     /** Name and labels. */
     private static final Pattern PROMISED = Pattern.compile("(.+?)(?:_(?:bucket|count|max|sum))?\\{(.*)}");

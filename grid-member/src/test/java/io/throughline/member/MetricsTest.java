@@ -55,7 +55,8 @@ class MetricsTest {
                 .toList();
 
         assertThat(served.distinct())
-                .as("keep what is gone, and add what is new to docs/public/metrics.txt (docs/compatibility.md)")
+                .as(
+                        "keep what is gone, and add what is new to docs/public/metrics.txt (docs/reference/compatibility.md)")
                 .containsExactlyInAnyOrderElementsOf(promised);
     }
 

@@ -30,7 +30,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Hazelcast's own members, with the -all jar dropped in and docs/stock-member.md followed. Nothing else is on their class path. */
+/** Hazelcast's own members, with the -all jar dropped in and docs/guides/stock-member.md followed. Nothing else is on their class path. */
 class StockMemberIT {
 
     private static final int MEMBERS = 2;
@@ -186,7 +186,7 @@ class StockMemberIT {
         return config;
     }
 
-    /** What docs/stock-member.md says. */
+    /** What docs/guides/stock-member.md says. */
     private static void configure(GridFolder folder) throws IOException {
         Path hazelcastYaml = folder.configDirectory().resolve("hazelcast.yaml");
         Files.writeString(

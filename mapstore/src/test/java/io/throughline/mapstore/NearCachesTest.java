@@ -254,7 +254,8 @@ class NearCachesTest {
 
     @Test
     void the_manual_shows_the_settings_that_enabling_makes() throws IOException {
-        String yaml = Files.readString(Path.of("..", "docs", "near-cache.md")).split("```(yaml)?")[1];
+        String yaml = Files.readString(Path.of("..", "docs", "guides", "near-cache.md"))
+                .split("```(yaml)?")[1];
         ClientConfig shown =
                 new YamlClientConfigBuilder(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8))).build();
         ClientConfig made = new ClientConfig();

@@ -35,7 +35,7 @@ final class Judgement {
 
     private Judgement() {}
 
-    /** @param keepFor whether the run had {@code --keep-for}, whose bound is exactly the TTL (docs/torture.md says why) */
+    /** @param keepFor whether the run had {@code --keep-for}, whose bound is exactly the TTL (docs/internals/torture.md says why) */
     static CheckResult of(Evidence evidence, boolean keepFor) {
         List<Nemesis.Unrest> clocks = evidence.unrest().stream()
                 .filter(each -> each.faults().contains(FaultName.CLOCK))

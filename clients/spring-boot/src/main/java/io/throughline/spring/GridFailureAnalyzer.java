@@ -41,8 +41,8 @@ final class GridFailureAnalyzer implements FailureAnalyzer {
         }
         if (cause instanceof ThroughlineException operation) {
             return operation instanceof RefusedException
-                    ? "Nothing was stored. docs/errors.md says what to do about " + operation.code() + "."
-                    : "It may be stored: read the key, or write it again. docs/errors.md has more on "
+                    ? "Nothing was stored. docs/reference/errors.md says what to do about " + operation.code() + "."
+                    : "It may be stored: read the key, or write it again. docs/reference/errors.md has more on "
                             + operation.code() + ".";
         }
         if (cause instanceof NoClassDefFoundError missing

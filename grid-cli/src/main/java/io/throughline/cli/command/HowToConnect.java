@@ -86,6 +86,6 @@ record HowToConnect(
                         : map.keyFormat() == KeyFormat.UUID ? ", uuid" : "",
                 bigint ? " default_int_type=IntType.LONG,  # for bigint keys" : "",
                 "print(client.get_map(\"" + name + "\").blocking().get(" + key.python() + "))"
-                        + (isJson ? "" : "  # needs a Compact serializer: docs/your-tables.md"));
+                        + (isJson ? "" : "  # needs a Compact serializer: docs/guides/your-tables.md"));
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code /console/grid.json}. Its fields are public: they are in docs/console.md and docs/public/console.txt, and are only added.
+ * {@code /console/grid.json}. Its fields are public: they are in docs/operations/console.md and docs/public/console.txt, and are only added.
  *
  * @param name the grid's
  * @param by address of the member that answers

@@ -4,7 +4,7 @@ import io.throughline.mapstore.FeedStatus;
 import java.util.List;
 
 /**
- * What a member tells of itself: its part of {@code /console/grid.json}, by the same names (docs/console.md). Other members read it, too,
+ * What a member tells of itself: its part of {@code /console/grid.json}, by the same names (docs/operations/console.md). Other members read it, too,
  * those of later versions among them, so fields are only added.
  *
  * @param health URL at which this member answers for the whole grid

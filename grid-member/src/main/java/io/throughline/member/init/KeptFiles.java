@@ -62,8 +62,9 @@ public record KeptFiles(ConfigFolder folder) {
         GridConfig grid = config();
         for (String table : typed) {
             if (!grid.hasMapOn(table)) {
-                throw new GridConfigException(folder.throughlineYaml() + " is there, and has no map with table: "
-                        + table + ". Add the map to it (docs/your-tables.md), or write both files anew by --overwrite");
+                throw new GridConfigException(
+                        folder.throughlineYaml() + " is there, and has no map with table: " + table
+                                + ". Add the map to it (docs/guides/your-tables.md), or write both files anew by --overwrite");
             }
         }
     }

@@ -17,7 +17,7 @@ final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
 
     private static final byte[] NOTHING = {};
 
-    /** Of an answer to a client, or of an event (docs/errors.md). */
+    /** Of an answer to a client, or of an event (docs/reference/errors.md). */
     private static final Pattern CODE =
             Pattern.compile("\\[(?:(?:REFUSED|UNKNOWN) )?(?<code>[A-Z_]+|[a-z]+(?:-[a-z]+)?)] ");
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The Java program of docs/clients.md. Only where its members are and where it prints to are given from outside. */
+/** The Java program of docs/guides/clients.md. Only where its members are and where it prints to are given from outside. */
 final class PageExample {
 
     private PageExample() {}

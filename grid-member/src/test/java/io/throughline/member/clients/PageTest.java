@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** docs/clients.md shows a program; it is the one that runs here. */
+/** docs/guides/clients.md shows a program; it is the one that runs here. */
 @ExtendWith(SharedGrid.Once.class)
 class PageTest {
 
@@ -37,7 +37,7 @@ class PageTest {
 
     @Test
     void the_page_shows_the_program_that_runs() throws IOException {
-        List<String> onThePage = between(Path.of("../docs/clients.md"), "```java", "```").stream()
+        List<String> onThePage = between(Path.of("../docs/guides/clients.md"), "```java", "```").stream()
                 .map(line -> line.startsWith("config.getNetworkConfig().addAddress(")
                         ? "addresses.forEach(config.getNetworkConfig()::addAddress);"
                         : line.replace("System.out.println(", "println.accept("))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What each call makes the members send to the shards: the table of docs/clients.md. */
+/** What each call makes the members send to the shards: the table of docs/guides/clients.md. */
 @ExtendWith(SharedGrid.Once.class)
 class StoreCallsTest {
 

@@ -356,7 +356,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
 
     /**
      * An attempt is not sent again: by then its row may have taken it, and forgotten it for newer ones, and would take it a second
-     * time (docs/model.md). Its client goes to the shard, where that is asked.
+     * time (docs/internals/model.md). Its client goes to the shard, where that is asked.
      */
     private static void inDoubt(PendingWrite row, SQLException failure) {
         if (row.row().attempt() == null) {

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
  * Lets a lane's next batch gather. A commit costs about the same whatever its size, so under load a fuller
  * batch pays for a wait that stays a fraction of the commits it saves; with few callers the wait would only be latency. It goes by
  * what commits usually take: after a single slow one, as when a collector has stopped the member, callers have gathered already
- * (docs/group-commit.md).
+ * (docs/internals/threads.md).
  *
  * <p>For the lane's thread alone.
  */

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A member's way to one shard: one write lane, a few load lanes, and the pool that they share with its writer. Nothing of it is shared
  * with another shard, so that one shard's trouble stays its own. Thread-safe.
  *
- * <p>One write lane, as two make smaller batches and so are slower (docs/group-commit.md).
+ * <p>One write lane, as two make smaller batches and so are slower (docs/internals/threads.md).
  */
 public final class ShardLanes implements AutoCloseable {
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /**
  * The list of all changes that Throughline makes to Hazelcast. The package {@code hazelcast} installs them. The start log, health,
- * {@code doctor}, the keys under {@code speed-ups} and the tables of docs/stock-member.md all come from this list.
+ * {@code doctor}, the keys under {@code speed-ups} and the tables of docs/guides/stock-member.md all come from this list.
  *
  * <p>Members tell these names to {@code doctor}, and users write those of speed-ups into throughline.yaml, so a name must not change.
  */

@@ -69,7 +69,8 @@ final class YamlReader {
 
     private Mapping document() throws IOException {
         if (parser.nextToken() == null) {
-            throw new MalformedYamlException("is empty; docs/configuration.md has a file to start from", null);
+            throw new MalformedYamlException(
+                    "is empty; docs/reference/configuration.md has a file to start from", null);
         }
         YamlNode root = node("");
         if (parser.nextToken() != null) {

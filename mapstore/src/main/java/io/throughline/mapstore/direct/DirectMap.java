@@ -119,7 +119,7 @@ public final class DirectMap {
                     .refused(
                             ErrorCode.EXPIRY_UNSUPPORTED,
                             "the map does not store a time to live with its rows",
-                            "Set entry-ttl: row for the map in throughline.yaml (docs/expiry.md).",
+                            "Set entry-ttl: row for the map in throughline.yaml (docs/guides/expiry.md).",
                             null);
         }
         long ttlMillis = ttl == null ? TimeToLive.NONE : TimeToLive.of(ttl);

@@ -56,7 +56,7 @@ final class Sampler {
             if (stillServed.join()) {
                 log.warn(
                         "Memory and PostgreSQL differed for {}, so this member drops the map's entries of that shard. A write has fired no"
-                                + " trigger, for example with session_replication_role = replica (docs/outside-writes.md)",
+                                + " trigger, for example with session_replication_role = replica (docs/guides/sql.md)",
                         found.entry());
                 leases.endAll();
                 meters.mismatches().increment();

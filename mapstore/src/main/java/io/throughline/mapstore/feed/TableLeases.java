@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p><b>Why it holds.</b> A lease begins by dropping all entries of the partition, behind the loads that are under way. From then on each
  * change is dropped in the same way, and the proven time passes a poll only when its drops are done. Whatever could hide a change ends the
- * lease, which leaves the proven time where it is. docs/model.md shows what breaks without each rule.
+ * lease, which leaves the proven time where it is. docs/internals/model.md shows what breaks without each rule.
  *
  * <p>The feed's thread calls the package's methods. The public ones are thread-safe.
  */

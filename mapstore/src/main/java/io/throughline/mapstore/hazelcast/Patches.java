@@ -125,7 +125,7 @@ public final class Patches implements AutoCloseable {
 
     private StartRefusedException refusal(GridMapConfig map, String setting, Patch patch, String reason) {
         return new StartRefusedException(map.setting() + " " + setting + " in " + config.file()
-                + ", which needs the patch " + patch.key() + ", but " + reason + ". See docs/stock-member.md");
+                + ", which needs the patch " + patch.key() + ", but " + reason + ". See docs/guides/stock-member.md");
     }
 
     /** Has the member show which grid it belongs to, and keep apart from the members of other grids. */

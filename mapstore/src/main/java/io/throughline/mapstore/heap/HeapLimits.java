@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /**
- * How a member divides its heap. All limits are in bytes, and docs/sizing.md lists them.
+ * How a member divides its heap. All limits are in bytes, and docs/operations/sizing.md lists them.
  *
  * <p>The shares add up to more than is safe, because they are rarely all in use. When they are, the entries make room: the shards have
  * their rows.
@@ -15,7 +15,7 @@ import java.util.Locale;
  */
 public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
 
-    /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/sizing.md). */
+    /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/operations/sizing.md). */
     private static final int UNCOUNTED_BYTES_OF_ENTRY = 100;
 
     /** Entries and operations up to this size count as small. */

@@ -41,7 +41,7 @@ public final class JvmFlags {
     }
 
     /**
-     * Limits Hazelcast's threads for members that share this machine, since each would assume that it has all cores (docs/threads.md).
+     * Limits Hazelcast's threads for members that share this machine, since each would assume that it has all cores (docs/internals/threads.md).
      * Flags that come later on the command line override these.
      *
      * @param members how many share the cores, at least 1

@@ -37,7 +37,7 @@ record EntryTtlSwitch(GridConfig config) {
                         map.setting() + " has entry-ttl: row in " + config.file()
                                 + ", but its table cannot be switched while members run without that setting ("
                                 + running
-                                + "). Stop all members, and try again. A member that was killed counts for 10 more seconds (docs/expiry.md)");
+                                + "). Stop all members, and try again. A member that was killed counts for 10 more seconds (docs/guides/expiry.md)");
             }
         }
         return reasons;

@@ -97,9 +97,9 @@ final class TableCheck {
                 found.containsKey(END)
                         ? name() + " stores times to live in its column " + END
                                 + ", but its map lacks entry-ttl: row in " + config.file()
-                                + ". Set that, or switch the table back as docs/expiry.md describes"
+                                + ". Set that, or switch the table back as docs/guides/expiry.md describes"
                         : name() + " has no column " + END + ", but its map has entry-ttl: row in " + config.file()
-                                + ". Run grid-member migrate with that file, which adds the column (docs/expiry.md)");
+                                + ". Run grid-member migrate with that file, which adds the column (docs/guides/expiry.md)");
     }
 
     private Optional<String> difference(String column, Map<String, String> found, GridConfig config) {

@@ -74,7 +74,7 @@ public final class HazelcastBuild {
         return "Hazelcast " + version() + " is on the class path and " + why + ": Throughline needs " + MADE_FOR
                 + ". Put hazelcast-" + MADE_FOR
                 + ".0.jar there in its place; with Spring Boot, which chooses a version by"
-                + " itself, override that version in your build as docs/spring-boot.md shows";
+                + " itself, override that version in your build as docs/guides/spring-boot.md shows";
     }
 
     private static String version() {

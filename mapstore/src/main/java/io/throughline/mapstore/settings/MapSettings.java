@@ -100,7 +100,7 @@ final class MapSettings {
                     "max-idle-seconds",
                     map.getMaxIdleSeconds(),
                     "0",
-                    "with entry-ttl: row only a time to live ends an entry, so idle entries would stay (docs/expiry.md)");
+                    "with entry-ttl: row only a time to live ends an entry, so idle entries would stay (docs/guides/expiry.md)");
         }
         if (stored.keepsEntries() && map.getMaxIdleSeconds() > 0) {
             refuse("max-idle-seconds", map.getMaxIdleSeconds(), "0", "keep-for would have no effect");

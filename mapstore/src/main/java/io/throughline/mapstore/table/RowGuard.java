@@ -1,7 +1,7 @@
 package io.throughline.mapstore.table;
 
 /**
- * The conditions by which a row of {@code entries} takes each operation only once (docs/attempts.md). They are the same for an attempt
+ * The conditions by which a row of {@code entries} takes each operation only once (docs/internals/attempts.md). They are the same for an attempt
  * through a member and for a client's direct write. They stand in the update branch of an upsert, where {@code excluded} is the new row
  * and {@code row} is the existing one.
  */

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One of the user's own tables, with a column for each field of the values. Throughline adds nothing to it (docs/your-tables.md). */
+/** One of the user's own tables, with a column for each field of the values. Throughline adds nothing to it (docs/guides/your-tables.md). */
 public final class UserTable implements Table {
 
     private final GridMapConfig config;

@@ -62,7 +62,7 @@ class YamlReaderTest {
 
     @Test
     void an_empty_file_is_refused() {
-        refuses("# nothing\n", "is empty; docs/configuration.md has a file to start from");
+        refuses("# nothing\n", "is empty; docs/reference/configuration.md has a file to start from");
     }
 
     @Test

@@ -10,18 +10,18 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Holds the tables of docs/stock-member.md to the list of patches. The failure's message has the table as it should be. */
+/** Holds the tables of docs/guides/stock-member.md to the list of patches. The failure's message has the table as it should be. */
 class PatchesPageTest {
 
     @Test
     void the_page_lists_every_patch_as_the_code_does() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "stock-member.md"));
+        String page = Files.readString(Path.of("..", "docs", "guides", "stock-member.md"));
         for (Kind kind : Kind.values()) {
             String table = "\n\n| name | purpose | without it | missing on |\n| --- | --- | --- | --- |\n"
                     + Patch.of(kind).stream().map(PatchesPageTest::row).collect(Collectors.joining())
                     + "\n";
             assertThat(page.contains(table))
-                    .as("docs/stock-member.md has this table:%s", table)
+                    .as("docs/guides/stock-member.md has this table:%s", table)
                     .isTrue();
         }
     }

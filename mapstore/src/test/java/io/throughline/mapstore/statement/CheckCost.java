@@ -23,7 +23,7 @@ import java.util.UUID;
 
 /**
  * What the writer check and the RPO guard cost a batch: rows a second over one connection to a shard of three nodes, with
- * and without them, in interleaved rounds. Not a test: run by hand, see docs/writers.md.
+ * and without them, in interleaved rounds. Not a test: run by hand, see docs/internals/writers.md.
  */
 final class CheckCost {
 

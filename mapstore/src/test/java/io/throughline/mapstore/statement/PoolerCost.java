@@ -27,7 +27,7 @@ import org.postgresql.PGConnection;
 
 /**
  * Measures what a batch would cost if it could not rely on its session, as behind a pooler in transaction mode. No pooler takes part,
- * so its own cost is left out. This is not a test: it is run by hand on Linux, see docs/poolers.md.
+ * so its own cost is left out. This is not a test: it is run by hand on Linux, see docs/operations/providers.md.
  */
 final class PoolerCost {
 

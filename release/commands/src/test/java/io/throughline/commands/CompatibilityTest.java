@@ -34,7 +34,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** What users build on stands in the lists of docs/public, and goes on being there (docs/compatibility.md). */
+/** What users build on stands in the lists of docs/public, and goes on being there (docs/reference/compatibility.md). */
 class CompatibilityTest {
 
     private static final Path LISTS = Path.of("../../docs/public");
@@ -122,7 +122,7 @@ class CompatibilityTest {
 
         assertThat(listed.stream().filter(name -> !today.contains(name)))
                 .as(
-                        "gone or changed, and users may build on it. Keep it, and put the new beside it (docs/compatibility.md)."
+                        "gone or changed, and users may build on it. Keep it, and put the new beside it (docs/reference/compatibility.md)."
                                 + " What no release has had yet may go: delete its line from docs/public/%s",
                         list)
                 .isEmpty();

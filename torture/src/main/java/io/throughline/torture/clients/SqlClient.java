@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Puts and removes with plain SQL, as docs/sql.md describes it. Only the triggers tell the members about these writes. */
+/** Puts and removes with plain SQL, as docs/guides/sql.md describes it. Only the triggers tell the members about these writes. */
 public final class SqlClient implements TortureClient {
 
     /** The error of a remove that has found no row. */

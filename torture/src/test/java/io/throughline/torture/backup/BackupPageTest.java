@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/backup.md with the page's own commands, while an application keeps writing. */
+/** Follows docs/operations/backup.md with the page's own commands, while an application keeps writing. */
 @Tag("faults")
 class BackupPageTest {
 
@@ -31,7 +31,7 @@ class BackupPageTest {
 
     @Test
     void the_page_brings_back_what_a_mistake_destroyed() throws IOException {
-        Page page = new Page(Path.of("../docs/backup.md"));
+        Page page = new Page(Path.of("../docs/operations/backup.md"));
         List<String> restore = page.blocksOf("Restore a shard");
         try (Site site = new Site()) {
             site.makeServers();

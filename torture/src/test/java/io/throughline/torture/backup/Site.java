@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The machines of docs/backup.md, all on this one: three servers of Debian's PostgreSQL, three members, and the operator. It runs a block
+ * The machines of docs/operations/backup.md, all on this one: three servers of Debian's PostgreSQL, three members, and the operator. It runs a block
  * of the page where the block's first line says, with its own values for the page's names.
  */
 final class Site implements AutoCloseable {

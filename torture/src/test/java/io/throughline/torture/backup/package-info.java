@@ -1,4 +1,4 @@
-/** The drill of docs/backup.md. */
+/** The drill of docs/operations/backup.md. */
 @NullMarked
 package io.throughline.torture.backup;
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Follows docs/tutorial.md, and compares what its commands print with what the page shows. Before the tutorial cleans up, the examples of
- * docs/resilient-map.md and docs/sql.md run on its grid.
+ * Follows docs/start/tutorial.md, and compares what its commands print with what the page shows. Before the tutorial cleans up, the examples of
+ * docs/guides/resilient-map.md and docs/guides/sql.md run on its grid.
  */
 @Tag("faults")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -32,7 +32,7 @@ class TutorialTest {
 
     private static final String CLEAN_UP = "Clean up";
 
-    private final Page tutorial = new Page(Path.of("../docs/tutorial.md"));
+    private final Page tutorial = new Page(Path.of("../docs/start/tutorial.md"));
     private final Terminal terminal = new Terminal();
 
     TutorialTest() throws IOException {}
@@ -60,7 +60,7 @@ class TutorialTest {
     @Test
     @Order(2)
     void the_example_of_the_resilient_map_prints_what_its_page_shows() throws IOException {
-        Page page = new Page(Path.of("../docs/resilient-map.md"));
+        Page page = new Page(Path.of("../docs/guides/resilient-map.md"));
         // Another test's grid may have the usual port.
         String member = terminal.run("./grid status --json | jq -j '.members[0].address'");
 
@@ -75,7 +75,7 @@ class TutorialTest {
     @Test
     @Order(3)
     void the_statements_of_the_sql_guide_do_what_it_says() throws IOException {
-        Page page = new Page(Path.of("../docs/sql.md"));
+        Page page = new Page(Path.of("../docs/guides/sql.md"));
         // "hello" is in partition 270 and "session/1" in partition 68. Both are on shard-1.
         terminal.run("""
                 ./grid put documents hello '{"name": "Ada"}'

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every interleaving within the bounds. {@code -Dthroughline.model.depth=2} and {@code 3} search larger ones
- * (docs/model.md). The stories stand in this test's output.
+ * (docs/internals/model.md). The stories stand in this test's output.
  */
 class ModelTest {
 
@@ -44,7 +44,7 @@ class ModelTest {
                 .isEqualTo(1);
     }
 
-    /** What the search found, and nothing prevents: docs/model.md. */
+    /** What the search found, and nothing prevents: docs/internals/model.md. */
     @Test
     void an_attempt_that_hazelcast_runs_twice_is_taken_twice_if_the_row_has_forgotten_it_before_its_deadline() {
         Scenario scenario = Bounds.SECOND_RUN.scenario().with(Trait.FORGOTTEN_ATTEMPTS);

@@ -155,7 +155,7 @@ class RowAgreementTest {
         assertThat(taken).isBetween(DIRECT_ROWS / 5, DIRECT_ROWS * 4 / 5);
     }
 
-    /** What the model found, on the real row: docs/model.md. */
+    /** What the model found, on the real row: docs/internals/model.md. */
     @Test
     void an_attempt_is_taken_again_before_its_deadline_when_four_others_were() throws SQLException {
         shard.holds(Map.of());

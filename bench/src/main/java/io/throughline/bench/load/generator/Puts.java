@@ -11,7 +11,7 @@ final class Puts implements Operation {
 
     /**
      * Answers are booked by the thread that brings them: it takes a few microseconds, and a thread of its own for each
-     * would take more than the put (docs/load.md).
+     * would take more than the put (docs/operations/load.md).
      */
     static final Executor AT_ONCE = Runnable::run;
 

@@ -21,7 +21,7 @@ public final class ClassAdvice extends ClientExceptionFactory {
     private static final String ADVICE = "To use a class of your own on the members, put its jar into the folder"
             + " member-jars beside throughline.yaml (on an embedded or stock member, on the class path), list its"
             + " package under allowed-packages in throughline.yaml, and restart every member. A factory or serializer"
-            + " must also be named in hazelcast.yaml. See docs/members.md.";
+            + " must also be named in hazelcast.yaml. See docs/operations/members.md.";
 
     /** How Hazelcast 5.7.0 and the JVM report such a class. Compact data without a usable class is read as a generic record. */
     private static final Pattern SYMPTOM = Pattern.compile(String.join(

@@ -116,7 +116,7 @@ public final class PatchStates {
     public synchronized void logAll() {
         logged = true;
         log.info(
-                "Active patches of Hazelcast (docs/stock-member.md). Corrections: {}. Speed-ups: {}. Features: {}.",
+                "Active patches of Hazelcast (docs/guides/stock-member.md). Corrections: {}. Speed-ups: {}. Features: {}.",
                 names(Kind.CORRECTION, State.ACTIVE),
                 names(Kind.SPEED_UP, State.ACTIVE),
                 names(Kind.FEATURE, State.ACTIVE));

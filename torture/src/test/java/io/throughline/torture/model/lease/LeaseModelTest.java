@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Searches every interleaving of the lease (docs/model.md). The traces are in this test's output. */
+/** Searches every interleaving of the lease (docs/internals/model.md). The traces are in this test's output. */
 class LeaseModelTest {
 
     private static final List<Property> PROMISES = List.of(BOUNDED_STALENESS, READ_YOUR_WRITES);

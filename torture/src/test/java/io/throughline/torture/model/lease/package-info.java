@@ -1,4 +1,4 @@
-/** A model of the lease that keeps an entry in memory beyond its time to live. docs/model.md says what is modelled. */
+/** A model of the lease that keeps an entry in memory beyond its time to live. docs/internals/model.md says what is modelled. */
 @NullMarked
 package io.throughline.torture.model.lease;
 
