@@ -7,14 +7,15 @@ import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.member.pages.MemberPages;
+import io.throughline.member.pages.OfferedPages;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.Serializable;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class belongs to the package {@code pages} but cannot move there. Clients and members of other releases exchange its nested
  * class {@code Ask} by name.
+ *
+ * @param address whichever member has it at the time is asked, so a member that has been restarted is reached too
  */
 public record PagesOverHazelcast(HazelcastInstance client, Address address) implements MemberPages {
 
@@ -29,11 +32,6 @@ public record PagesOverHazelcast(HazelcastInstance client, Address address) impl
     private static final String EXECUTOR = "throughline-pages";
 
     private static final int ANSWER_SECONDS = 5;
-
-    /** @param pages gives the text for each path that {@link MemberPages} names */
-    public static void offer(HazelcastInstance member, UnaryOperator<String> pages) {
-        member.getUserContext().put(Ask.class.getName(), new Offer(pages));
-    }
 
     @Override
     public String read(String path) throws IOException {
@@ -71,8 +69,6 @@ public record PagesOverHazelcast(HazelcastInstance client, Address address) impl
         return new HostAndPort(address.getHost(), address.getPort()).toString();
     }
 
-    private record Offer(UnaryOperator<String> pages) {}
-
     /** Runs on the member. Other releases send and receive it, so its name and its field must stay as they are. */
     private static final class Ask implements Callable<String>, HazelcastInstanceAware, Serializable {
 
@@ -92,10 +88,7 @@ public record PagesOverHazelcast(HazelcastInstance client, Address address) impl
 
         @Override
         public String call() {
-            if (member != null && member.getUserContext().get(Ask.class.getName()) instanceof Offer offer) {
-                return offer.pages().apply(path);
-            }
-            throw new IllegalStateException("it is still starting");
+            return OfferedPages.read(Objects.requireNonNull(member), path);
         }
     }
 }

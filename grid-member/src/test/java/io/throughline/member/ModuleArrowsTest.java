@@ -1,8 +1,6 @@
 package io.throughline.member;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -34,13 +32,11 @@ class ModuleArrowsTest {
                     "io.throughline.localmembers..",
                     "io.throughline.localpostgres..");
 
-    /** PagesOverHazelcast has to stay in the top package, as its Javadoc explains. */
     @ArchTest
     static final ArchRule packages_have_no_cycles = slices().matching("io.throughline.(**)")
             .that(describe("are of this module", slice -> slice.getNamePart(1).startsWith("member")))
             .should()
-            .beFreeOfCycles()
-            .ignoreDependency(alwaysTrue(), belongToAnyOf(PagesOverHazelcast.class));
+            .beFreeOfCycles();
 
     /** Members and clients of other releases look these classes up by name, so a move would break a rolling upgrade. */
     @ArchTest

@@ -6,6 +6,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.client.GridClients;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.member.PagesOverHazelcast;
 import io.throughline.member.pages.MemberPages;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class ClusterMembers implements Members {
                     new HostAndPort(address.getHost(), address.getPort()).toString(),
                     MemberPages.healthOf(member),
                     0,
-                    MemberPages.through(connected, member),
+                    new PagesOverHazelcast(connected, member.getAddress()),
                     ""));
         }
         members.sort(Comparator.comparing(Member::name).thenComparing(Member::address));

@@ -3,8 +3,6 @@ package io.throughline.member.pages;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.cluster.Member;
-import com.hazelcast.core.HazelcastInstance;
-import io.throughline.member.PagesOverHazelcast;
 import io.throughline.member.console.MemberIdentity;
 import java.io.IOException;
 import java.net.URI;
@@ -40,11 +38,6 @@ public interface MemberPages {
     /** @param health the base URL of the member's health port */
     static MemberPages at(URI health) {
         return new PagesOverHttp(health);
-    }
-
-    /** Asks whichever member has this one's address at the time, so the result also reaches a member that has been restarted. */
-    static MemberPages through(HazelcastInstance client, Member member) {
-        return new PagesOverHazelcast(client, member.getAddress());
     }
 
     /** Returns the name that the member was started with, or an empty text if it has none. */

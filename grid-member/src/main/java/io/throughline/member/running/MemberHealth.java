@@ -10,7 +10,6 @@ import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.internal.JvmFlags;
-import io.throughline.member.PagesOverHazelcast;
 import io.throughline.member.config.MemberSettings;
 import io.throughline.member.console.Console;
 import io.throughline.member.console.ConsolePages;
@@ -23,6 +22,7 @@ import io.throughline.member.health.Page;
 import io.throughline.member.health.Probe;
 import io.throughline.member.health.Readiness;
 import io.throughline.member.pages.MemberPages;
+import io.throughline.member.pages.OfferedPages;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
@@ -133,7 +133,7 @@ final class MemberHealth implements AutoCloseable {
         List<Check> flags = jvm(JvmFlags.missing());
         checks.add(() -> flags);
         member = address;
-        PagesOverHazelcast.offer(hazelcast, path -> page(path).body());
+        OfferedPages.offer(hazelcast, path -> page(path).body());
         return shards;
     }
 
