@@ -87,11 +87,6 @@ public final class MemberProcessBuilder {
         return Files.exists(archive) ? jvmOption("-XX:SharedArchiveFile=" + archive.toAbsolutePath()) : this;
     }
 
-    /** Writes that archive when the member ends. It serves the same class path only. */
-    public MemberProcessBuilder recordSharedArchive(Path archive) {
-        return jvmOption("-XX:ArchiveClassesAtExit=" + archive.toAbsolutePath());
-    }
-
     public MemberProcessBuilder systemProperty(String key, String value) {
         return jvmOption("-D" + key + "=" + value);
     }
