@@ -6,13 +6,35 @@ import org.junit.jupiter.api.Test;
 
 class ErrorCodeTest {
 
-    /** The codes of release 25e2933, in its order. Add a later release's new codes at the end. */
+    /** The codes of version 0.2.0, in its order. Add a later release's new codes at the end. */
     private static final String[] RELEASED = {
-        "KEY_TYPE", "KEY_INVALID", "VALUE_TYPE", "VALUE_TOO_LARGE", "VALUE_TEXT_INVALID", "VALUE_JSON_INVALID",
-                "MAP_UNDECLARED",
-        "OVERLOADED", "SHARD_UNAVAILABLE", "DATABASE_REFUSED", "ROW_LOCKED", "NOT_REPLICATED", "FENCED",
-                "PARTITION_MOVED",
-        "WRITE_TIMEOUT", "ENVELOPE_INVALID", "ATTEMPT_OVERTAKEN", "ATTEMPT_REPEATED", "CLOCK_SKEW", "CLIENT_CLOSED"
+        "KEY_TYPE",
+        "KEY_INVALID",
+        "VALUE_TYPE",
+        "VALUE_TOO_LARGE",
+        "VALUE_TEXT_INVALID",
+        "VALUE_JSON_INVALID",
+        "MAP_UNDECLARED",
+        "OVERLOADED",
+        "SHARD_UNAVAILABLE",
+        "DATABASE_REFUSED",
+        "ROW_LOCKED",
+        "NOT_REPLICATED",
+        "FENCED",
+        "PARTITION_MOVED",
+        "WRITE_TIMEOUT",
+        "ENVELOPE_INVALID",
+        "ATTEMPT_OVERTAKEN",
+        "ATTEMPT_REPEATED",
+        "CLOCK_SKEW",
+        "CLIENT_CLOSED",
+        "WRITE_ALTERED",
+        "ROW_DAMAGED",
+        "SCHEMA_MISSING",
+        "WHOLE_MAP_REFUSED",
+        "ANSWER_TOO_LARGE",
+        "CALL_INCOMPLETE",
+        "EXPIRY_UNSUPPORTED"
     };
 
     @Test
