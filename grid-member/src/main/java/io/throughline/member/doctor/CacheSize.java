@@ -21,13 +21,13 @@ public record CacheSize(
 
     /**
      * What Hazelcast 5.7 keeps for each entry and copy beside the bytes of key and value: record, headers, hash table,
-     * expiry. Measured on 64 bits with compressed references: 209 to 239 bytes (docs/operations/sizing.md).
+     * expiry. Measured on 64 bits with compressed references: 209 to 239 bytes.
      */
     public static final int ENTRY_OVERHEAD_BYTES = 240;
 
     /**
      * How much more than one TTL's entries are in memory, as an expired entry stays until it is swept: at 2,500 puts/s and
-     * a TTL of 5 s, 4.8 s of them on owners and 14.8 s on backups, so 2.3 times the sum (docs/operations/sizing.md).
+     * a TTL of 5 s, 4.8 s of them on owners and 14.8 s on backups, so 2.3 times the sum.
      */
     public static final double MEASURED_RESIDENCE = 2.3;
 
