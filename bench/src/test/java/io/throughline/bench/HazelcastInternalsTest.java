@@ -12,9 +12,9 @@ class HazelcastInternalsTest {
 
     /** This module uses grid-member, grid-client and grid-cli, so the rule covers them too. */
     @ArchTest
-    static final ArchRule only_one_package_uses_the_internals_of_hazelcast = noClasses()
+    static final ArchRule only_patches_and_features_use_the_internals_of_hazelcast = noClasses()
             .that()
-            .resideOutsideOfPackage("io.throughline.mapstore.hazelcast..")
+            .resideOutsideOfPackages("io.throughline.mapstore.hazelcast..", "io.throughline.mapstore.feature..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.hazelcast..impl..", "com.hazelcast.internal..");

@@ -22,6 +22,8 @@ class ModuleArrowsTest {
             .onlyDependOnClassesThat()
             .resideOutsideOfPackages(
                     "io.throughline.mapstore.batch..",
+                    "io.throughline.mapstore.feature..",
+                    "io.throughline.mapstore.member..",
                     "io.throughline.mapstore.routing..",
                     "io.throughline.mapstore.schema..",
                     "io.throughline.mapstore.settings..",

@@ -12,10 +12,10 @@ import io.throughline.mapstore.cluster.Termination;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.MigrationConfig;
-import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.hazelcast.PatchedNode;
 import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.StoredRow;
+import io.throughline.mapstore.member.MemberStores;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.schema.CheckedGrid;
 import io.throughline.mapstore.schema.SchemaCheck;
@@ -25,21 +25,17 @@ import io.throughline.mapstore.settings.HazelcastBuild;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.shard.ShardPrimary;
 import io.throughline.mapstore.store.MapWiring;
-import io.throughline.mapstore.store.MemberStores;
-import io.throughline.mapstore.table.ChangeNotes;
+import io.throughline.mapstore.store.ShardAccess;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,8 +60,7 @@ public final class Throughline implements AutoCloseable {
     private final GridConfig config;
     private final CheckedGrid grid;
     private final MeterRegistry meters;
-    private final ShardConnections connections;
-    private final Map<ShardConfig, ShardPrimary> primaries;
+    private final List<ShardAccess> shards;
     private final List<ShardPool> pools;
     private final ShardQueries queries;
     private final JoinRefusal joinRefusal = new JoinRefusal();
@@ -77,19 +72,12 @@ public final class Throughline implements AutoCloseable {
         this.config = config;
         this.grid = grid;
         this.meters = meters;
-        this.connections = new ShardConnections(
+        ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "throughline member");
-        this.primaries = config.shards().stream().collect(Collectors.toMap(shard -> shard, connections::primaryOf));
-        this.pools = config.shards().stream()
-                .map(shard -> new ShardPool(
-                        shard.name(),
-                        Objects.requireNonNull(primaries.get(shard)),
-                        config.connections().poolSize(),
-                        config.connections().poolSize(),
-                        config.connections().connectTimeout(),
-                        meters,
-                        ChangeNotes.OF_MEMBER))
+        this.shards = config.shards().stream()
+                .map(shard -> ShardAccess.open(shard, config.connections(), connections, meters))
                 .toList();
+        this.pools = shards.stream().map(ShardAccess::pool).toList();
         this.queries = new ShardQueries(config, pools, connections);
     }
 
@@ -224,9 +212,7 @@ public final class Throughline implements AutoCloseable {
                 config,
                 grid.gridId(),
                 grid.shardMap(),
-                pools,
-                primaries,
-                connections,
+                shards,
                 meters,
                 shard -> termination.fenced(hazelcast, shard));
         joinRefusal.watchLogOf(hazelcast);

@@ -5,7 +5,7 @@ import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.feature.DurableSchemas;
+import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.settings.HazelcastBuild;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import java.nio.file.Path;

@@ -2,18 +2,25 @@ package io.throughline.mapstore;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.hazelcast.map.EntryProcessor;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.row.ColumnType;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
 
 @AnalyzeClasses(packages = "io.throughline.mapstore", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -28,8 +35,8 @@ class ArchitectureTest {
             .definedBy("..store..")
             .layer("batch")
             .definedBy("..batch..")
-            .layer("scan")
-            .definedBy("..scan..")
+            .layer("member")
+            .definedBy("..member..")
             .layer("statement")
             .definedBy("..statement..")
             .layer("writer")
@@ -52,45 +59,81 @@ class ArchitectureTest {
             .definedBy("..direct..")
             .layer("attempt")
             .definedBy("..attempt..")
-            .layer("feed")
-            .definedBy("..feed..")
-            .whereLayer("feed")
-            .mayOnlyBeAccessedByLayers("store")
+            .layer("feature")
+            .definedBy("..feature..")
+            .whereLayer("feature")
+            .mayOnlyBeAccessedByLayers("member")
             .whereLayer("store")
-            .mayOnlyBeAccessedByLayers("top")
+            .mayOnlyBeAccessedByLayers("member", "feature", "top")
             .whereLayer("batch")
-            .mayOnlyBeAccessedByLayers("store", "hazelcast")
-            .whereLayer("scan")
-            .mayOnlyBeAccessedByLayers("store", "hazelcast")
+            .mayOnlyBeAccessedByLayers("member", "feature", "store", "hazelcast")
+            .whereLayer("member")
+            .mayOnlyBeAccessedByLayers("top")
             .whereLayer("statement")
-            .mayOnlyBeAccessedByLayers("scan", "batch", "store", "direct")
+            .mayOnlyBeAccessedByLayers("feature", "batch", "store", "direct")
             .whereLayer("writer")
-            .mayOnlyBeAccessedByLayers("feed", "statement", "batch", "store", "settings", "hazelcast")
+            .mayOnlyBeAccessedByLayers("member", "feature", "statement", "batch", "store", "settings", "hazelcast")
             .whereLayer("direct")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("attempt")
             .mayOnlyBeAccessedByLayers("table", "statement", "batch", "store", "direct", "hazelcast")
             .whereLayer("shard")
             .mayOnlyBeAccessedByLayers(
-                    "feed", "scan", "statement", "writer", "batch", "store", "schema", "direct", "top")
+                    "member", "feature", "statement", "writer", "batch", "store", "schema", "direct", "top")
             .whereLayer("table")
             .mayOnlyBeAccessedByLayers(
-                    "feed", "scan", "hazelcast", "statement", "batch", "store", "direct", "schema", "top")
+                    "member", "feature", "hazelcast", "statement", "batch", "store", "direct", "schema", "top")
             .whereLayer("row")
-            .mayOnlyBeAccessedByLayers("feed", "table", "statement", "batch", "store", "direct", "schema", "hazelcast")
+            .mayOnlyBeAccessedByLayers(
+                    "feature", "table", "statement", "batch", "store", "direct", "schema", "hazelcast")
             .whereLayer("routing")
-            .mayOnlyBeAccessedByLayers("scan", "store", "schema", "direct", "top")
+            .mayOnlyBeAccessedByLayers("member", "feature", "store", "schema", "direct", "top")
             .whereLayer("schema")
             .mayOnlyBeAccessedByLayers("direct", "top")
             .whereLayer("hazelcast")
-            .mayOnlyBeAccessedByLayers("store", "settings", "direct", "top")
+            .mayOnlyBeAccessedByLayers("member", "feature", "store", "settings", "direct", "top")
             .whereLayer("settings")
-            .mayOnlyBeAccessedByLayers("store", "top");
+            .mayOnlyBeAccessedByLayers("member", "store", "top");
 
     /** The public package is left out. It holds both the entry point, which uses the others, and the exceptions, which they use. */
     @ArchTest
     static final ArchRule packages_have_no_cycles =
             slices().matching("io.throughline.mapstore.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule features_do_not_know_each_other =
+            slices().matching("..feature.(*)..").should().notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule only_hooks_overwrite_the_fields_of_hazelcast = noClasses()
+            .that()
+            .resideOutsideOfPackage("..hazelcast.hook..")
+            .should()
+            .accessTargetWhere(target(nameMatching("set.*|compareAndSet|getAndSet"))
+                    .and(target(owner(assignableTo(PrivateFields.class)
+                            .or(assignableTo(Field.class))
+                            .or(assignableTo(VarHandle.class))))));
+
+    /** These packages ask a table for its traits, and leave the rest to the map's features. */
+    @ArchTest
+    static final ArchRule the_path_of_a_put_does_not_ask_for_the_modes_of_a_map = noClasses()
+            .that()
+            .resideInAnyPackage("..store..", "..mapstore.hazelcast..", "..batch..", "..statement..", "..writer..")
+            .should()
+            .accessTargetWhere(
+                    target(owner(assignableTo(GridMapConfig.class)))
+                            .and(
+                                    target(
+                                            nameMatching(
+                                                    "hasUserTable|userTable|rowsExpire|entryTtl|isWatched|outsideWrites|keepsEntries|keepFor|isScanned|wholeMapCalls|refreshAhead"))));
+
+    /** Members of other releases look such a class up by its name, so a move would break a rolling upgrade. */
+    @ArchTest
+    static final ArchRule processors_that_are_sent_to_members_keep_their_names = classes()
+            .that()
+            .areAssignableTo(EntryProcessor.class)
+            .should()
+            .haveFullyQualifiedName("io.throughline.mapstore.hazelcast.shared.ClearKeys");
 
     /** A switch over an enum calls {@code ordinal}. */
     @ArchTest
@@ -120,11 +163,11 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("java.nio.file..", "java.sql..", "java.net..", "com.zaxxer..");
 
-    /** So that another version of Hazelcast has one package to be held against. */
+    /** Another version of Hazelcast has to be held against these packages only. */
     @ArchTest
-    static final ArchRule only_one_package_reaches_into_hazelcast = noClasses()
+    static final ArchRule only_patches_and_features_reach_into_hazelcast = noClasses()
             .that()
-            .resideOutsideOfPackage("io.throughline.mapstore.hazelcast..")
+            .resideOutsideOfPackages("io.throughline.mapstore.hazelcast..", "io.throughline.mapstore.feature..")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("java.lang.reflect.Field")
@@ -139,7 +182,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule only_the_classes_that_install_patches_know_the_speed_ups = noClasses()
             .that()
-            .resideInAnyPackage("..hazelcast.correction..", "..hazelcast.feature..", "..hazelcast.shared..")
+            .resideInAnyPackage("..hazelcast.correction..", "..feature..", "..hazelcast.hook..", "..hazelcast.shared..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("..hazelcast.speedup..");

@@ -11,6 +11,7 @@ import io.throughline.cli.shards.RowLookup;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.table.RowSummary;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ final class GetCommand implements Callable<Integer> {
         if (value != null && out != null) {
             write(out, value.fileContent());
         }
-        String expiresAt = value != null && table.config().rowsExpire() ? expiresAt(running, table, screen) : null;
+        String expiresAt = value != null && table.has(Trait.ROW_ENDS) ? expiresAt(running, table, screen) : null;
         if (json.wanted()) {
             json.print(new ObjectMapper()
                     .createObjectNode()

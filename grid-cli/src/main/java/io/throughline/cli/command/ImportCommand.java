@@ -26,6 +26,7 @@ import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -271,7 +272,7 @@ final class ImportCommand implements Callable<Integer> {
         if (ignoreExpiry) {
             return ExpiryDecoder.IGNORING;
         }
-        if (table.config().rowsExpire()) {
+        if (table.has(Trait.ROW_ENDS)) {
             return ExpiryDecoder.storing(
                     timeZone, ShardExpiry.checkOnAnyShard(running.config(), table, screen::sayRaw));
         }

@@ -5,6 +5,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +25,7 @@ public final class ShardExpiry {
     /** @throws CommandFailed if the map's {@code entry-ttl} does not match its table, so that expiry times would be lost */
     public static void check(Connection connection, Table table) throws SQLException {
         boolean stored = table.hasExpiryColumn(connection);
-        if (stored != table.config().rowsExpire()) {
+        if (stored != table.has(Trait.ROW_ENDS)) {
             throw new CommandFailed(
                     ExitCode.FAILED,
                     "The table of map '" + table.map() + "' was made for entry-ttl: " + (stored ? "row" : "memory")

@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -114,7 +115,8 @@ public final class ExportJob {
         String goOn = resumable ? " The same command goes on where it was." : "";
         OnSignal signal = new OnSignal(() -> say.accept("interrupted." + goOn));
         try (ExportFile output = opened) {
-            EntryWriter writer = options.format().writer(table.keyType(), table.valueType(), map.rowsExpire(), say);
+            EntryWriter writer =
+                    options.format().writer(table.keyType(), table.valueType(), table.has(Trait.ROW_ENDS), say);
             StoredSchemas schemas = new StoredSchemas(config);
             if (start.bytes() == 0) {
                 output.write(writer.header());

@@ -5,6 +5,7 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.Obstacle;
+import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.NotAllowedException;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -40,7 +41,7 @@ final class BatchFailures {
                         ErrorCode.DATABASE_REFUSED,
                         "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage(),
                         UNDEFINED_COLUMN.equals(failure.getSQLState())
-                                        && pending.address().table().config().hasUserTable()
+                                        && pending.address().table().has(Trait.CHANGING_COLUMNS)
                                 ? "If a column was dropped or renamed, restart the members, which read the table's columns when they start."
                                 : "Correct the row, the table or the role's rights.",
                         failure);

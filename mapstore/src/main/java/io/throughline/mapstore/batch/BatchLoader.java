@@ -10,6 +10,7 @@ import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.LoadStatement;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.NotAllowedException;
 import io.throughline.mapstore.writer.ShardWriter;
 import io.throughline.mapstore.writer.WriterStamp;
@@ -202,7 +203,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
 
     private static SendResult failed(ShardConnection connection, List<PendingLoad> loads, SQLException failure) {
         FailureKind kind = connection.endFailedRead(failure);
-        if (loads.get(0).table().config().hasUserTable()
+        if (loads.get(0).table().has(Trait.CONSTRAINTS)
                 ? FailureKind.isOfUserTable(failure, kind)
                 : kind == FailureKind.ROW) {
             loads.forEach(load -> load.fail(BatchFailures.refusedByDatabase(load, failure)));

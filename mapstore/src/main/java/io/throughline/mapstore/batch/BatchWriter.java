@@ -17,6 +17,7 @@ import io.throughline.mapstore.statement.TableLocks;
 import io.throughline.mapstore.statement.WriteStatement;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.NotAllowedException;
 import io.throughline.mapstore.writer.ShardWriter;
@@ -195,7 +196,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
             return write(connection.jdbc(), rows, stamp);
         } catch (SQLException failure) {
             if (!FailureKind.isOfUserTable(failure, connection.kindOf(failure))
-                    || rows.stream().noneMatch(row -> row.table().config().hasUserTable())) {
+                    || rows.stream().noneMatch(row -> row.table().has(Trait.CONSTRAINTS))) {
                 throw failure;
             }
             metrics.retried();

@@ -2,7 +2,7 @@ package io.throughline.mapstore.cluster;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.store.MemberStores;
+import io.throughline.mapstore.member.MemberStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -8,5 +8,5 @@ package io.throughline.mapstore.config;
  */
 public record ConsoleConfig(boolean enabled, boolean showValues) {
 
-    static final ConsoleConfig DEFAULT = new ConsoleConfig(true, false);
+    public static final ConsoleConfig DEFAULT = new ConsoleConfig(true, false);
 }

@@ -1,6 +1,8 @@
 package io.throughline.mapstore.config;
 
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -38,112 +40,23 @@ public record GridMapConfig(
     /** The schema of the maps that {@code undeclared-maps: store} writes through. */
     static final String UNDECLARED_SCHEMA = "undeclared_maps";
 
-    public GridMapConfig(
-            String name,
-            ValueFormat valueFormat,
-            String schema,
-            int maxValueBytes,
-            ReadFrom readFrom,
-            double refreshAhead,
-            InitialLoad initialLoad,
-            KeyFormat keyFormat,
-            @Nullable MapPattern pattern,
-            WholeMapCalls wholeMapCalls,
-            EntryTtl entryTtl,
-            @Nullable UserTableConfig userTable) {
-        this(
+    /** Returns the settings of a map with text keys, a table of its own, and the default for everything else. */
+    public static GridMapConfig plain(String name, ValueFormat valueFormat, String schema, int maxValueBytes) {
+        return new GridMapConfig(
                 name,
                 valueFormat,
                 schema,
                 maxValueBytes,
-                readFrom,
-                refreshAhead,
-                initialLoad,
-                keyFormat,
-                pattern,
-                wholeMapCalls,
-                entryTtl,
-                userTable,
+                ReadFrom.PRIMARY,
+                0,
+                InitialLoad.NONE,
+                KeyFormat.TEXT,
+                null,
+                WholeMapCalls.MEMORY,
+                EntryTtl.MEMORY,
+                null,
                 OutsideWrites.AFTER_TTL,
                 Duration.ZERO);
-    }
-
-    public GridMapConfig(
-            String name,
-            ValueFormat valueFormat,
-            String schema,
-            int maxValueBytes,
-            ReadFrom readFrom,
-            double refreshAhead,
-            InitialLoad initialLoad,
-            KeyFormat keyFormat,
-            @Nullable MapPattern pattern,
-            WholeMapCalls wholeMapCalls,
-            EntryTtl entryTtl) {
-        this(
-                name,
-                valueFormat,
-                schema,
-                maxValueBytes,
-                readFrom,
-                refreshAhead,
-                initialLoad,
-                keyFormat,
-                pattern,
-                wholeMapCalls,
-                entryTtl,
-                null);
-    }
-
-    public GridMapConfig(
-            String name,
-            ValueFormat valueFormat,
-            String schema,
-            int maxValueBytes,
-            ReadFrom readFrom,
-            double refreshAhead,
-            InitialLoad initialLoad,
-            KeyFormat keyFormat,
-            @Nullable MapPattern pattern) {
-        this(
-                name,
-                valueFormat,
-                schema,
-                maxValueBytes,
-                readFrom,
-                refreshAhead,
-                initialLoad,
-                keyFormat,
-                pattern,
-                WholeMapCalls.MEMORY,
-                EntryTtl.MEMORY);
-    }
-
-    public GridMapConfig(
-            String name,
-            ValueFormat valueFormat,
-            String schema,
-            int maxValueBytes,
-            ReadFrom readFrom,
-            double refreshAhead,
-            InitialLoad initialLoad,
-            KeyFormat keyFormat) {
-        this(name, valueFormat, schema, maxValueBytes, readFrom, refreshAhead, initialLoad, keyFormat, null);
-    }
-
-    public GridMapConfig(
-            String name,
-            ValueFormat valueFormat,
-            String schema,
-            int maxValueBytes,
-            ReadFrom readFrom,
-            double refreshAhead,
-            InitialLoad initialLoad) {
-        this(name, valueFormat, schema, maxValueBytes, readFrom, refreshAhead, initialLoad, KeyFormat.TEXT);
-    }
-
-    public GridMapConfig(String name, ValueFormat valueFormat, String schema, int maxValueBytes) {
-        this(name, valueFormat, schema, maxValueBytes, ReadFrom.PRIMARY, 0, InitialLoad.NONE);
     }
 
     /** Returns the settings of one of this pattern's maps. */
@@ -250,5 +163,20 @@ public record GridMapConfig(
 
     public boolean hasSerializedKeys() {
         return keyFormat == KeyFormat.ANY;
+    }
+
+    /** Returns the patches without which this map would give wrong answers, each with a phrase for the setting that needs it. */
+    public Map<Patch, String> requiredPatches() {
+        Map<Patch, String> required = new EnumMap<>(Patch.class);
+        if (rowsExpire()) {
+            required.put(Patch.ROW_EXPIRY, "has entry-ttl: row");
+        }
+        if (hasUserTable()) {
+            required.put(Patch.USER_TABLES, "names a table");
+        }
+        if (isWatched()) {
+            required.put(Patch.CHANGE_FEED, "has outside-writes: seen-at-once");
+        }
+        return required;
     }
 }

@@ -79,7 +79,10 @@ final class MapsReader {
                 KeyFormat.ANY,
                 MapPattern.ALL,
                 wholeMapCalls,
-                entryTtl);
+                entryTtl,
+                null,
+                OutsideWrites.AFTER_TTL,
+                Duration.ZERO);
     }
 
     private static void refuseTie(Section root, GridMapConfig earlier, GridMapConfig later) {

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.direct;
 
-import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.RowOperation.Verb;
@@ -9,7 +8,7 @@ import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.DirectWrite.Kind;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.UserTable;
+import io.throughline.mapstore.table.Table.Trait;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -48,9 +47,7 @@ public final class DirectMap {
     /** Returns what an attempt carries to a member for a value that {@link #put} has accepted. A record travels as JSON. */
     public Object inAttempt(Object value) {
         try {
-            return table instanceof UserTable user && value instanceof GenericRecord compact
-                    ? user.documents().toJson(compact)
-                    : value;
+            return table.inAttempt(value);
         } catch (InvalidRowException e) {
             throw new IllegalArgumentException(e);
         }
@@ -114,7 +111,7 @@ public final class DirectMap {
     private DirectOperation write(
             Kind kind, Object key, @Nullable Object value, @Nullable Object expected, @Nullable Duration ttl) {
         RowAddress row = address(kind.verb(), key);
-        if (ttl != null && !table.config().rowsExpire()) {
+        if (ttl != null && !table.has(Trait.ROW_ENDS)) {
             throw row.operation(kind.verb())
                     .refused(
                             ErrorCode.EXPIRY_UNSUPPORTED,

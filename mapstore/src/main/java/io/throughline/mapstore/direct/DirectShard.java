@@ -15,6 +15,7 @@ import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.TableLocks;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -119,7 +120,7 @@ final class DirectShard implements AutoCloseable {
             switch (connection.kindOf(failure)) {
                 case ROW -> {
                     connection.rollBack();
-                    if (write.table().config().hasUserTable() && failures.isFirstDuplicate()) {
+                    if (write.table().has(Trait.CONSTRAINTS) && failures.isFirstDuplicate()) {
                         return null;
                     }
                     throw failures.refusedByDatabase(failure, seal);

@@ -4,6 +4,7 @@ import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.Table.Trait;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ enum Verdict {
         if (mayBeForgotten(reply, firstSent)) {
             // A later put to a user's table may have left this one's columns as they were.
             return !write.kind().conditional()
-                            && !write.table().config().hasUserTable()
+                            && !write.table().has(Trait.PARTIAL_PUTS)
                             && overwritten(reply.attempts(), firstSent)
                     ? WRITTEN
                     : FORGOTTEN;
@@ -65,13 +66,13 @@ enum Verdict {
         }
         // In a user's table, an AFTER trigger can undo a write too.
         boolean skipped = reply.intercepted()
-                || (write.table().config().hasUserTable() && !write.kind().conditional());
+                || (write.table().has(Trait.COMPUTED_ROWS) && !write.kind().conditional());
         return skipped ? ALTERED : CHANGED;
     }
 
     /** The row of a user's table is expected to differ from the value. */
     private static boolean isAltered(DirectWrite write, DirectReply reply) {
-        return write.table().config().hasUserTable()
+        return write.table().has(Trait.COMPUTED_ROWS)
                 ? write.value() != null && reply.column() == null
                 : reply.intercepted() && !InterceptedRows.holds(reply.column(), write.value());
     }

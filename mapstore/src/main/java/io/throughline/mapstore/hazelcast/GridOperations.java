@@ -3,25 +3,21 @@ package io.throughline.mapstore.hazelcast;
 import com.hazelcast.config.Config;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.operation.DefaultMapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
-import io.throughline.mapstore.hazelcast.correction.GridPartitions;
+import io.throughline.mapstore.hazelcast.correction.GridIndexes;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.TransactionMap;
-import io.throughline.mapstore.hazelcast.feature.GetCounts;
-import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
-import io.throughline.mapstore.hazelcast.feature.WholeMaps;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
-import io.throughline.mapstore.hazelcast.shared.StepFields;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.hook.StepFields;
+import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.HitOperation;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, and makes their transactions load rows. Thread-safe. */
 final class GridOperations extends MapOperationProviders {
@@ -37,29 +33,21 @@ final class GridOperations extends MapOperationProviders {
     }
 
     /**
-     * Also installs {@link GridPartitions} and {@link TransactionMap}. Must be called before the first map is used, because a map keeps
+     * Also installs {@link GridRecordStore}, {@link GridIndexes} and {@link TransactionMap}. Must be called before the first map is used, because a map keeps
      * the providers that it finds.
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
     static void putInto(
-            NodeEngineImpl engine,
-            Predicate<String> maps,
-            Function<String, @Nullable RefreshAhead> refreshed,
-            WholeMaps wholeMaps,
-            GetCounts counts,
-            boolean directHits)
+            Hooks hooks, NodeEngineImpl engine, Predicate<String> maps, GetCounts counts, boolean directHits)
             throws ReflectiveOperationException {
         StepFields.link();
         MapService service = engine.getService(MapService.SERVICE_NAME);
-        MapServiceContext context = service.getMapServiceContext();
-        PrivateFields.set(
-                context.getClass(),
-                "operationProviders",
-                context,
-                new GridOperations(maps, engine.getConfig(), counts, directHits));
-        GridPartitions.putInto(engine, maps, refreshed, wholeMaps);
-        TransactionMap.putInto(engine, maps);
+        hooks.maps().replaceOperations(new GridOperations(maps, engine.getConfig(), counts, directHits));
+        GridIndexes.putInto(hooks, service.getMapServiceContext(), maps);
+        hooks.context()
+                .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);
+        TransactionMap.putInto(hooks, engine, maps);
     }
 
     @Override

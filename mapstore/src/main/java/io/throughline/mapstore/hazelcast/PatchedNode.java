@@ -25,8 +25,8 @@ import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.correction.HeldBackups;
-import io.throughline.mapstore.hazelcast.feature.DurableSchemas;
-import io.throughline.mapstore.hazelcast.feature.SerializedDataStore;
+import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
+import io.throughline.mapstore.hazelcast.hook.MapHooks;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.BackupAcks;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
@@ -98,7 +98,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
         @Override
         public MemberSchemaService createSchemaService() {
-            return states.install(SerializedDataStore::link, Patch.SERIALIZED_ENTRIES)
+            return states.install(MapHooks::linkDataStore, Patch.SERIALIZED_ENTRIES)
                     ? new DurableSchemas(node)
                     : super.createSchemaService();
         }

@@ -20,34 +20,33 @@ import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.JoinCheck;
 import io.throughline.mapstore.hazelcast.correction.MergeFilter;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
-import io.throughline.mapstore.hazelcast.correction.PromptInvalidator;
 import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
-import io.throughline.mapstore.hazelcast.feature.ClassAdvice;
-import io.throughline.mapstore.hazelcast.feature.GetCounts;
-import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
-import io.throughline.mapstore.hazelcast.feature.WholeMaps;
-import io.throughline.mapstore.hazelcast.feature.heap.HeapGuard;
-import io.throughline.mapstore.hazelcast.feature.stored.StoredCalls;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Installs the {@link Patch}es into one member, and reports which of them it has. {@link PatchedNode} has installed those that must be in
  * place before the member's network starts. A patch that cannot be installed stops the member only if a map cannot work without it.
  *
- * <p>One thread calls {@link #guardJoins}, {@link #storePool} and {@link #install}, in this order, before the member joins. The other
+ * <p>One thread calls {@link #guardJoins}, {@link #storePool} and {@link #installCore}, in this order, before the member joins. The other
  * methods are thread-safe.
  */
 public final class Patches implements AutoCloseable {
+
+    /** Sets the hooks of a feature's patch. */
+    @FunctionalInterface
+    public interface Installer {
+        void putInto(Hooks hooks) throws ReflectiveOperationException;
+    }
 
     /** What {@link GridOperations} installs. */
     private static final Patch[] OF_MAP_OPERATIONS = {
@@ -87,13 +86,16 @@ public final class Patches implements AutoCloseable {
     private final NodeEngineImpl engine;
     private final GridConfig config;
     private final PatchStates states;
+    private final Hooks hooks;
     private final boolean joinedAlready;
+    private volatile boolean hasRecordStores;
     private volatile boolean closed;
 
     public Patches(MemberInternals member, GridConfig config) {
         this.member = member;
         this.engine = member.engine();
         this.config = config;
+        this.hooks = Hooks.of(engine);
         this.joinedAlready = member.isJoined();
         PatchStates ofPatchedNode = engine.getServiceOrNull(PatchStates.SERVICE_NAME);
         this.states = ofPatchedNode == null ? new PatchStates(config.switchedOff()) : ofPatchedNode;
@@ -104,28 +106,14 @@ public final class Patches implements AutoCloseable {
         }
     }
 
-    /**
-     * Without {@link Patch#ROW_EXPIRY} the store would never learn a time to live, and would make every entry permanent. Without
-     * {@link Patch#USER_TABLES} memory would hold a value as it was put, and not its row. Without {@link Patch#CHANGE_FEED} no change
-     * would be seen at once.
-     */
     private void refuseMapsThatNeedPatches(String reason) {
         for (GridMapConfig map : config.tables()) {
-            if (map.rowsExpire()) {
-                throw refusal(map, "has entry-ttl: row", Patch.ROW_EXPIRY, reason);
-            }
-            if (map.hasUserTable()) {
-                throw refusal(map, "names a table", Patch.USER_TABLES, reason);
-            }
-            if (map.isWatched()) {
-                throw refusal(map, "has outside-writes: seen-at-once", Patch.CHANGE_FEED, reason);
-            }
+            map.requiredPatches().forEach((patch, setting) -> {
+                throw new StartRefusedException(
+                        map.setting() + " " + setting + " in " + config.file() + ", which needs the patch "
+                                + patch.key() + ", but " + reason + ". See docs/guides/stock-member.md");
+            });
         }
-    }
-
-    private StartRefusedException refusal(GridMapConfig map, String setting, Patch patch, String reason) {
-        return new StartRefusedException(map.setting() + " " + setting + " in " + config.file()
-                + ", which needs the patch " + patch.key() + ", but " + reason + ". See docs/guides/stock-member.md");
     }
 
     /** Has the member show which grid it belongs to, and keep apart from the members of other grids. */
@@ -146,11 +134,21 @@ public final class Patches implements AutoCloseable {
         }
     }
 
-    /** Must be called before {@link #install}, which reports this patch too. */
-    public void answerFromRows(StoredCalls calls) {
-        if (states.install(calls::install, Patch.WHOLE_MAP_CALLS) && joinedAlready) {
-            states.mark(State.MISSING, NO_LISTENER, Patch.WHOLE_MAP_CALLS);
+    /** Installs a feature's patch. Must be called before {@link #installCore}, which reports this patch too. */
+    public boolean install(Patch patch, Installer installer) {
+        return states.install(() -> installer.putInto(hooks), patch);
+    }
+
+    /** As {@link #install}, for a patch that misses the maps and clients that a member has already. */
+    public void installBeforeJoin(Patch patch, Installer installer) {
+        if (install(patch, installer) && joinedAlready) {
+            states.mark(State.MISSING, NO_LISTENER, patch);
         }
+    }
+
+    /** Reports a patch that has turned out not to fit this Hazelcast when it was first used. */
+    public void failed(Patch patch, Throwable failure) {
+        states.failed(failure, patch);
     }
 
     /** Makes the pool on which stores and loads wait if no lane runs them. */
@@ -175,43 +173,27 @@ public final class Patches implements AutoCloseable {
     /**
      * Installs the remaining patches, and reports all of them in the log and in the member's attributes.
      *
-     * @param refreshed returns null for a map without {@code refresh-ahead}
      * @param settings of all maps that are written through
-     * @return whether whole maps can be loaded
      */
-    public boolean install(
-            MapLanes mapLanes,
-            HeapGuard heap,
-            Function<String, @Nullable RefreshAhead> refreshed,
-            WholeMaps wholeMaps,
-            GetCounts counts,
-            List<MapConfig> settings) {
+    public void installCore(MapLanes mapLanes, GetCounts counts, List<MapConfig> settings) {
         Predicate<String> maps = config.storedMaps();
-        boolean limited = states.install(
-                () -> heap.start(failure -> states.failed(failure, Patch.HEAP_LIMITS)), Patch.HEAP_LIMITS);
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
-        boolean canLoad = states.install(
-                () -> GridOperations.putInto(engine, maps, refreshed, wholeMaps, counts, directHits),
-                OF_MAP_OPERATIONS);
-        if (!canLoad) {
+        hasRecordStores = states.install(
+                () -> GridOperations.putInto(hooks, engine, maps, counts, directHits), OF_MAP_OPERATIONS);
+        if (!hasRecordStores) {
             refuseMapsThatNeedPatches("this Hazelcast differs from 5.7.0");
         }
         EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
                 OF_STORE_EXECUTOR);
-        states.install(() -> PromptInvalidator.putInto(engine, maps), Patch.NEAR_CACHE_INVALIDATIONS);
         states.install(PrematureDelete::link, Patch.CONDITIONAL_REMOVE);
-        states.install(() -> ClassAdvice.putInto(engine.getNode()), Patch.CLASS_ADVICE);
+        states.install(() -> ClassAdvice.putInto(hooks.messages(), engine.getNode()), Patch.CLASS_ADVICE);
         judgeSettings(settings);
         if (joinedAlready) {
-            // The first map keeps Hazelcast's indexes, operations and first record store. Connected clients get no
-            // gate.
-            if (canLoad) {
+            // The first map keeps Hazelcast's indexes, operations and first record store.
+            if (hasRecordStores) {
                 states.mark(State.MISSING, NO_LISTENER, OF_MAP_OPERATIONS);
-            }
-            if (limited) {
-                states.mark(State.MISSING, NO_LISTENER, Patch.HEAP_LIMITS);
             }
         } else {
             PatchAttributes.of(states.all()).forEach(engine.getLocalMember()::setAttribute);
@@ -221,7 +203,11 @@ public final class Patches implements AutoCloseable {
         Thread watch = new Thread(() -> watch(lanes, earlyLoads), "throughline-stores");
         watch.setDaemon(true);
         watch.start();
-        return canLoad;
+    }
+
+    /** Tells whether the maps get our record stores, through which most features work. */
+    public boolean hasRecordStores() {
+        return hasRecordStores;
     }
 
     /** Two corrections depend on Hazelcast's configuration. */

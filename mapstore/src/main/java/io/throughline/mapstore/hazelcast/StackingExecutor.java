@@ -22,10 +22,11 @@ import io.throughline.mapstore.hazelcast.correction.ChangesTogether;
 import io.throughline.mapstore.hazelcast.correction.ConcurrentRetries;
 import io.throughline.mapstore.hazelcast.correction.InputCheck;
 import io.throughline.mapstore.hazelcast.correction.PutAllTogether;
+import io.throughline.mapstore.hazelcast.hook.NodeHooks;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
-import io.throughline.mapstore.hazelcast.shared.StepFields;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.StackedStore;
 import java.lang.invoke.VarHandle;
@@ -104,7 +105,6 @@ public final class StackingExecutor extends AbstractExecutorService implements M
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    @SuppressWarnings("unchecked")
     static void putInto(
             ExecutionService pools,
             MapLanes mapLanes,
@@ -112,10 +112,8 @@ public final class StackingExecutor extends AbstractExecutorService implements M
             EarlyLoads earlyLoads,
             PatchStates states)
             throws ReflectiveOperationException {
-        Object executors = PrivateFields.get(pools.getClass(), "executors", pools);
         ManagedExecutorService pool = pools.getExecutor(StorePool.NAME);
-        ((Map<String, ManagedExecutorService>) executors)
-                .put(StorePool.NAME, new StackingExecutor(pool, mapLanes, maps, earlyLoads, states));
+        NodeHooks.replacePool(pools, StorePool.NAME, new StackingExecutor(pool, mapLanes, maps, earlyLoads, states));
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class RowDocuments {
         return new ColumnValue(new RowFields(written, json.toString()), document.bytes());
     }
 
-    public HazelcastJsonValue toJson(GenericRecord compact) throws InvalidRowException {
+    private HazelcastJsonValue toJson(GenericRecord compact) throws InvalidRowException {
         return new HazelcastJsonValue(RecordsToJson.convert(compact, byField));
     }
 
@@ -150,5 +150,10 @@ public final class RowDocuments {
 
     static InvalidRowException invalid(String fault) {
         return new InvalidRowException(ErrorCode.VALUE_TYPE, fault);
+    }
+
+    /** Returns what an attempt carries to a member. A Compact record travels as JSON. */
+    public Object inAttempt(Object value) throws InvalidRowException {
+        return value instanceof GenericRecord compact ? toJson(compact) : value;
     }
 }

@@ -2,6 +2,7 @@ package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -72,7 +73,7 @@ final class SchemaHistory {
                         table.valueType().column().sqlName(),
                         "declared_value_type",
                         table.valueType().declaredType()));
-        if (table.config().rowsExpire()) {
+        if (table.has(Trait.ROW_ENDS)) {
             addExpiryColumn(table.config().schema());
         }
     }

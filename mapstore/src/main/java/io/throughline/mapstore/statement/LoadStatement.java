@@ -4,6 +4,7 @@ import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.WriterRow;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
@@ -59,7 +60,7 @@ public record LoadStatement(Table table) {
     Sql withWriter(Sql rows, String condition, WriterStamp stamp, int largest) {
         return Sql.of(
                         "SELECT row.key, CASE WHEN row.bytes <= ? THEN row.value END, writer.epoch, writer.fenced, row.bytes"
-                                + (table.config().rowsExpire() ? ", row.ttl\n" : "\n")
+                                + (table.has(Trait.ROW_ENDS) ? ", row.ttl\n" : "\n")
                                 + "FROM throughline.writer AS writer LEFT JOIN LATERAL (" + rows.text()
                                 + " OFFSET 0) AS row ON true\n"
                                 + "WHERE writer.member = ?" + condition)
@@ -80,7 +81,7 @@ public record LoadStatement(Table table) {
                 if (sizes.put(key, rows.getInt(5)) != null) {
                     throw table.foundTwice(key);
                 }
-                if (table.config().rowsExpire() && TimeToLive.ofHazelcast(rows.getLong(6)) != TimeToLive.NONE) {
+                if (table.has(Trait.ROW_ENDS) && TimeToLive.ofHazelcast(rows.getLong(6)) != TimeToLive.NONE) {
                     ttls.put(key, rows.getLong(6));
                 }
                 Object column = table.valueType().column().read(rows, 2);

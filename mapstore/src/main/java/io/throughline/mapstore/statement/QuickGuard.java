@@ -8,7 +8,7 @@ import io.throughline.mapstore.shard.Receivers;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.UserTable;
+import io.throughline.mapstore.table.Table.Trait;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -118,10 +118,10 @@ public final class QuickGuard implements Guard {
     }
 
     private static String unaltered(Table table) {
-        if (table instanceof UserTable) {
+        if (table.has(Trait.COMPUTED_ROWS)) {
             return "";
         }
-        return table.config().isWatched() ? ONLY_WATCHED : NOT_INTERCEPTED;
+        return table.has(Trait.CHANGE_NOTES) ? ONLY_WATCHED : NOT_INTERCEPTED;
     }
 
     @Override

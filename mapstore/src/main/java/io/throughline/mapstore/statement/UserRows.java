@@ -3,9 +3,9 @@ package io.throughline.mapstore.statement;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.UserBatches;
 import io.throughline.mapstore.table.UserBatches.Found;
-import io.throughline.mapstore.table.UserTable;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,8 +30,8 @@ public final class UserRows {
         refused.putAll(UserBatches.readRefusals(result, rows));
     }
 
-    void readFound(ResultSet result, UserTable table, List<RowWrite> rows) throws SQLException {
-        Map<Key, Found> byKey = table.batches().readFound(result);
+    void readFound(ResultSet result, Table table, List<RowWrite> rows) throws SQLException {
+        Map<Key, Found> byKey = table.computedRows().readFound(result);
         for (RowWrite row : rows) {
             Found one = byKey.get(row.address().key());
             if (one != null) {
@@ -44,7 +44,7 @@ public final class UserRows {
      * Returns the writes that a trigger has skipped, undone or moved to another key. A put that it has skipped does not count if the row
      * has its values anyway, and only that case costs a query.
      */
-    Set<RowAddress> altered(Connection connection, UserTable table, List<RowWrite> writes) throws SQLException {
+    Set<RowAddress> altered(Connection connection, Table table, List<RowWrite> writes) throws SQLException {
         Set<RowAddress> altered = new HashSet<>();
         List<RowWrite> skipped = new ArrayList<>();
         for (RowWrite write : writes) {
@@ -58,7 +58,7 @@ public final class UserRows {
                 skipped.add(write);
             }
         }
-        Set<Key> holding = skipped.isEmpty() ? Set.of() : table.batches().holding(connection, skipped);
+        Set<Key> holding = skipped.isEmpty() ? Set.of() : table.computedRows().holding(connection, skipped);
         skipped.stream()
                 .map(RowWrite::address)
                 .filter(row -> !holding.contains(row.key()))

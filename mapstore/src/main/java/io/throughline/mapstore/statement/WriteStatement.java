@@ -5,7 +5,7 @@ import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.UserTable;
+import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.WriterRow;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
@@ -50,19 +50,17 @@ public final class WriteStatement {
         READ_BACK;
 
         static List<Kind> of(RowWrite row, boolean oneByOne) {
-            if (row.table() instanceof UserTable && !oneByOne) {
+            if (row.table().has(Trait.COMPUTED_ROWS) && !oneByOne) {
                 return List.of(ofPutOrDelete(row), READ_BACK);
             }
-            if (row.table() instanceof UserTable) {
+            if (row.table().has(Trait.COMPUTED_ROWS)) {
                 return row.attempt() == null
                         ? List.of(ONE_BY_ONE, READ_BACK)
                         : List.of(ONE_BY_ONE, OUTCOMES, READ_BACK);
             }
             return switch (row.expiry().change()) {
                 case WITH_VALUE ->
-                    row.table().config().rowsExpire()
-                            ? List.of(EXPIRE, ofPutOrDelete(row))
-                            : List.of(ofPutOrDelete(row));
+                    row.table().has(Trait.ROW_ENDS) ? List.of(EXPIRE, ofPutOrDelete(row)) : List.of(ofPutOrDelete(row));
                 case KEPT -> List.of(CHANGE_VALUE);
                 case ALONE -> List.of(CHANGE_END);
                 case REACHED -> List.of(EXPIRE);
@@ -92,12 +90,12 @@ public final class WriteStatement {
                 case DELETE -> table.batches().delete(rows);
                 case ATTEMPT -> table.batches().attempt(rows, maxClockSkew);
                 case UPSERT -> table.batches().put(rows);
-                case ONE_BY_ONE -> ((UserTable) table).batches().oneByOne(rows, maxClockSkew);
-                case OUTCOMES -> ((UserTable) table).batches().outcomes(rows, maxClockSkew);
+                case ONE_BY_ONE -> table.computedRows().oneByOne(rows, maxClockSkew);
+                case OUTCOMES -> table.computedRows().outcomes(rows, maxClockSkew);
                 // Deferred triggers may change the rows too.
                 case READ_BACK ->
                     Sql.of("SET CONSTRAINTS ALL IMMEDIATE")
-                            .then(((UserTable) table).batches().readBack(rows));
+                            .then(table.computedRows().readBack(rows));
             };
             return new Part(kind, table, rows, sql);
         }
@@ -198,7 +196,7 @@ public final class WriteStatement {
                     case ATTEMPT, OUTCOMES -> readOutcomes(result, part, notApplied);
                     case EXPIRE -> expired.putAll(part.table().ends().readExpired(result, part.rows()));
                     case ONE_BY_ONE -> userRows.readRefusals(result, part.rows());
-                    case READ_BACK -> userRows.readFound(result, (UserTable) part.table(), part.rows());
+                    case READ_BACK -> userRows.readFound(result, part.table(), part.rows());
                     default -> {}
                 }
             }
@@ -218,7 +216,7 @@ public final class WriteStatement {
                 if (applied && part.kind() == Kind.READ_BACK) {
                     altered.addAll(userRows.altered(
                             connection,
-                            (UserTable) part.table(),
+                            part.table(),
                             part.rows().stream()
                                     .filter(write -> !notApplied.containsKey(write.address()))
                                     .toList()));
@@ -234,7 +232,7 @@ public final class WriteStatement {
     /** An attempt that a trigger has skipped leaves no trace in its row, and so looks like one that was too far ahead. */
     private List<RowWrite> toReadBack(Map<RowAddress, AttemptOutcome> notApplied) {
         return parts.stream()
-                .filter(part -> part.kind().writesValues() && !(part.table() instanceof UserTable))
+                .filter(part -> part.kind().writesValues() && !part.table().has(Trait.COMPUTED_ROWS))
                 .flatMap(part -> part.rows().stream())
                 .filter(row -> notApplied.getOrDefault(row.address(), AttemptOutcome.AHEAD) == AttemptOutcome.AHEAD)
                 .toList();

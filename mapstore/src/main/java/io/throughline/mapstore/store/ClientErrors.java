@@ -14,14 +14,14 @@ import java.util.Arrays;
  * The code and the whole story are in the message. Causes stay in the member's log, since a driver's exception is
  * nothing that a client could read.
  */
-final class ClientErrors {
+public final class ClientErrors {
 
     /** All of one store's own; those of others that share its thread are not sent to its client. */
     private static final int FRAMES = 32;
 
     private ClientErrors() {}
 
-    static HazelcastException of(ThroughlineException failure) {
+    public static HazelcastException of(ThroughlineException failure) {
         HazelcastException error = withMessageOf(failure);
         StackTraceElement[] trace = failure.getStackTrace();
         error.setStackTrace(Arrays.copyOf(trace, Math.min(trace.length, FRAMES)));

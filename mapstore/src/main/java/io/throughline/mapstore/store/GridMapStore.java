@@ -16,18 +16,18 @@ import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
-import io.throughline.mapstore.hazelcast.shared.EndingValue;
-import io.throughline.mapstore.hazelcast.shared.Keeping;
+import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
-import io.throughline.mapstore.hazelcast.shared.TimedWrite;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.Ownership;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,7 +59,8 @@ public final class GridMapStore
                 MapLoaderLifecycleSupport,
                 EarlyLoads.Store,
                 StoreErrors.Source,
-                StoreArguments.Source {
+                StoreArguments.Source,
+                GridRecordStore.Source {
 
     /** How a store that Hazelcast has made finds the grid of its member. */
     @FunctionalInterface
@@ -115,15 +116,9 @@ public final class GridMapStore
     }
 
     @Override
-    public boolean rowsExpire() {
-        MapWiring wired = map;
-        return wired != null && wired.table().config().rowsExpire();
-    }
-
-    @Override
     public boolean readsBack() {
         MapWiring wired = map;
-        return wired != null && wired.table().config().hasUserTable();
+        return wired != null && wired.table().has(Trait.COMPUTED_ROWS);
     }
 
     @Override
@@ -133,9 +128,8 @@ public final class GridMapStore
     }
 
     @Override
-    public @Nullable Keeping keeping() {
-        MapWiring wired = map;
-        return wired == null ? null : wired.keeping();
+    public GridRecordStore newRecordStore(MapPartition place) {
+        return map().newRecordStore(place);
     }
 
     @Override
@@ -147,7 +141,7 @@ public final class GridMapStore
     @Override
     public void destroy() {}
 
-    private MapWiring map() {
+    public MapWiring map() {
         RefusedException refusal = undeclared;
         if (refusal != null) {
             throw refusals().answer(refusal);
@@ -247,7 +241,7 @@ public final class GridMapStore
             RowAddress row = map.address(verb, key, partition.getPartitionId());
             refuseUnopened(row, value);
             if (value != null) {
-                map.requireSchemas(verb, row, value);
+                map.features().forEach(feature -> feature.check(verb, row, value));
             }
             ColumnValue column = value == null ? null : row.check(value);
             return new PendingWrite(new RowWrite(row, column, attempt, timed.expiry()), map.writeTimeout());
@@ -258,7 +252,7 @@ public final class GridMapStore
 
     private void submit(PendingWrite write) {
         try {
-            map().feeds().storeBegins(write.address());
+            map().features().forEach(feature -> feature.storeBegins(write.address()));
             map().lanesOf(write.partition()).submit(write);
         } catch (ThroughlineException e) {
             // Not evicted, even if an earlier owner may have stored it: a full queue refuses thousands a second,
@@ -303,10 +297,7 @@ public final class GridMapStore
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
         } finally {
-            Object expired = write.expired();
-            if (expired != null) {
-                map().announceExpired(write.row().address(), expired);
-            }
+            map().features().forEach(feature -> feature.storeEnded(write));
         }
     }
 
@@ -383,7 +374,7 @@ public final class GridMapStore
         }
     }
 
-    /** None: Hazelcast would have everybody wait until all keys are known. {@link MapLoads} reads them beside all else. */
+    /** None: Hazelcast would have everybody wait until all keys are known. {@code MapLoads} reads them beside all else. */
     @Override
     public @Nullable Iterable<Object> loadAllKeys() {
         return null;

@@ -1,29 +1,24 @@
 package io.throughline.mapstore.store;
 
-import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.Partition;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.attempt.OpenedAttempts;
-import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
-import io.throughline.mapstore.compact.SchemaRows;
+import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.Evictions;
-import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
-import io.throughline.mapstore.hazelcast.correction.RowEnds;
-import io.throughline.mapstore.hazelcast.shared.Keeping;
-import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.Ownership;
 import java.time.Duration;
-import java.util.OptionalLong;
-import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * What a map's store needs: how its values become rows, and the way from a key to its partition and to the one shard
@@ -31,59 +26,43 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapWiring {
 
-    private final HazelcastInstance hazelcast;
-    private final OpenedAttempts attempts;
+    private final MemberCore core;
     private final Table table;
-    private final MapLanes mapLanes;
-    private final Duration writeTimeout;
-    private final Duration readTimeout;
+    private final OpenedAttempts attempts;
     private final Evictions evictions;
-    private final Ownership ownership;
-    private final boolean sharesCommits;
-    private final LongPredicate hasSchema;
-    private final ChangeFeeds feeds;
-    private final @Nullable Keeping keeping;
+    private final List<MapFeature> features;
 
-    MapWiring(
-            HazelcastInstance hazelcast,
-            OpenedAttempts attempts,
-            Table table,
-            MapLanes mapLanes,
-            Duration writeTimeout,
-            Duration readTimeout,
-            Evictions evictions,
-            Ownership ownership,
-            boolean sharesCommits,
-            LongPredicate hasSchema,
-            ChangeFeeds feeds) {
-        this.hazelcast = hazelcast;
-        this.attempts = attempts;
+    /** Chooses the map's features among those of its member. */
+    public MapWiring(MemberCore core, Table table, List<Feature> available) {
+        this.core = core;
         this.table = table;
-        this.mapLanes = mapLanes;
-        this.writeTimeout = writeTimeout;
-        this.readTimeout = readTimeout;
-        this.evictions = evictions;
-        this.ownership = ownership;
-        this.sharesCommits = sharesCommits;
-        this.hasSchema = hasSchema;
-        this.feeds = feeds;
-        this.keeping = feeds.keeping(table);
+        this.attempts = OpenedAttempts.of(core.member().hazelcast());
+        this.evictions = new Evictions(core.member());
+        this.features = available.stream()
+                .map(feature -> feature.forMap(this))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
-    @Nullable
-    Keeping keeping() {
-        return keeping;
+    List<MapFeature> features() {
+        return features;
     }
 
-    ChangeFeeds feeds() {
-        return feeds;
+    GridRecordStore newRecordStore(MapPartition place) {
+        GridRecordStore records = features.stream()
+                .map(feature -> feature.newRecordStore(place))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> new GridRecordStore(place));
+        features.forEach(feature -> feature.prepare(records));
+        return records;
     }
 
     OpenedAttempts attempts() {
         return attempts;
     }
 
-    Table table() {
+    public Table table() {
         return table;
     }
 
@@ -98,9 +77,9 @@ public final class MapWiring {
     }
 
     /** @throws RefusedException if the row is damaged, or no client could read it */
-    Object value(RowAddress row, Object column) {
+    public Object value(RowAddress row, Object column) {
         Object value = row.value(column);
-        requireSchemas(Verb.LOAD, row, value);
+        features.forEach(feature -> feature.check(Verb.LOAD, row, value));
         return value;
     }
 
@@ -129,65 +108,34 @@ public final class MapWiring {
         }
     }
 
-    /** @throws RefusedException if the key or the value is a Compact object whose schema no shard has */
-    void requireSchemas(Verb verb, RowAddress row, Object value) {
-        requireSchema(verb, row, "key", row.key().toObject());
-        requireSchema(verb, row, "value", value);
-    }
-
-    private void requireSchema(Verb verb, RowAddress row, String part, Object object) {
-        OptionalLong id = object instanceof Serialized serialized ? serialized.compactSchema() : OptionalLong.empty();
-        if (id.isPresent() && !hasSchema.test(id.getAsLong())) {
-            throw row.operation(verb)
-                    .refused(
-                            ErrorCode.SCHEMA_MISSING,
-                            "the " + part + " needs the Compact schema with id " + id.getAsLong() + ", which is not in "
-                                    + SchemaRows.TABLE,
-                            "Restore that table from a backup, or let a client write an object of the same version of the class. Then try again.",
-                            null);
-        }
-    }
-
     Duration writeTimeout() {
-        return writeTimeout;
+        return core.config().write().timeout();
     }
 
     Duration readTimeout() {
-        return readTimeout;
+        return core.config().read().timeout();
     }
 
     Partition partitionOf(Object key) {
-        return hazelcast.getPartitionService().getPartition(Serialization.forHazelcast(key));
+        return core.member().hazelcast().getPartitionService().getPartition(Serialization.forHazelcast(key));
     }
 
     boolean sharesCommits() {
-        return sharesCommits;
+        return !core.config().switchedOff().contains(Patch.SHARED_COMMITS);
     }
 
     Ownership ownership() {
-        return ownership;
+        return core.ownership();
     }
 
     ShardLanes lanesOf(int partition) {
-        return mapLanes.of(table.map(), partition);
-    }
-
-    /** Tells the listeners that an entry has expired. If its row was damaged, they get no old value. */
-    void announceExpired(RowAddress row, Object column) {
-        Object value;
-        try {
-            value = value(row, column);
-        } catch (RefusedException unreadable) {
-            value = null;
-        }
-        new RowEnds(MemberInternals.of(hazelcast))
-                .announce(table.map(), row.partition(), row.key().toObject(), value);
+        return core.lanes().of(table.map(), partition);
     }
 
     /** Evicts an entry after a store with an unknown outcome. */
     void evict(Object key) {
         int partition = partitionOf(key).getPartitionId();
-        feeds.outcomeUnknown(table, partition);
+        features.forEach(feature -> feature.outcomeUnknown(partition));
         evictions.evict(table.map(), key, partition);
     }
 }

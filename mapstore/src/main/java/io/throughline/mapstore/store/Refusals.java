@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Counts what a member's stores answer with a code, as the log leaves most of it out. Thread-safe. */
-final class Refusals {
+public final class Refusals {
 
     /** A client makes this code itself. */
     private static final Set<ErrorCode> NOT_ANSWERED = EnumSet.of(ErrorCode.CLIENT_CLOSED);
@@ -35,8 +35,10 @@ final class Refusals {
     }
 
     /** For the stores of this member, which Hazelcast makes by itself. */
-    static void provide(HazelcastInstance member, MeterRegistry meters) {
-        member.getUserContext().put(Refusals.class.getName(), new Refusals(meters));
+    static Refusals provide(HazelcastInstance member, MeterRegistry meters) {
+        Refusals refusals = new Refusals(meters);
+        member.getUserContext().put(Refusals.class.getName(), refusals);
+        return refusals;
     }
 
     static Refusals of(HazelcastInstance member) {
@@ -44,7 +46,7 @@ final class Refusals {
     }
 
     /** Counts it, and makes of it what a client understands. */
-    HazelcastException answer(ThroughlineException failure) {
+    public HazelcastException answer(ThroughlineException failure) {
         HazelcastException error = ClientErrors.of(failure);
         Counter counter = counters.get(failure.code());
         // Hazelcast sends a retryable operation to the partition's new owner, and the caller does not hear of it.

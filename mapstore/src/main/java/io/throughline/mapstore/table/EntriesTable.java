@@ -48,6 +48,15 @@ public final class EntriesTable implements Table {
     }
 
     @Override
+    public boolean has(Trait trait) {
+        return switch (trait) {
+            case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> false;
+            case ROW_ENDS -> layout.rowsExpire();
+            case CHANGE_NOTES -> config.isWatched();
+        };
+    }
+
+    @Override
     public KeyType keyType() {
         return layout.keyType();
     }

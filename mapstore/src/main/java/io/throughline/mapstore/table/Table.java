@@ -34,11 +34,29 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Table {
 
+    /** The ways in which tables differ. Other packages ask for these, and do not know which kinds of table there are. */
+    enum Trait {
+        /** A row may differ from the value that was put, because of defaults, rounding and triggers. So it is read back. */
+        COMPUTED_ROWS,
+        /** A put may leave some columns as they were, so it does not replace everything that came before it. */
+        PARTIAL_PUTS,
+        /** Constraints, triggers and types refuse rows as a matter of routine, with SQLStates of any class. */
+        CONSTRAINTS,
+        /** The columns were read from PostgreSQL's catalog, and may have changed since. */
+        CHANGING_COLUMNS,
+        /** Each row can have an end, after which its entry is absent. */
+        ROW_ENDS,
+        /** The triggers of the change feed are on the table. */
+        CHANGE_NOTES
+    }
+
     static Table of(GridMapConfig map) {
         return map.hasUserTable() ? new UserTable(map) : new EntriesTable(map);
     }
 
     GridMapConfig config();
+
+    boolean has(Trait trait);
 
     /** Returns the name of the map. */
     default String map() {
@@ -69,6 +87,11 @@ public interface Table {
         return valueType().fromColumn(column);
     }
 
+    /** Returns what an attempt carries to a member for a value that {@link #check} has accepted. */
+    default Object inAttempt(Object value) throws InvalidRowException {
+        return value;
+    }
+
     default boolean isReadOnly() {
         return false;
     }
@@ -79,7 +102,12 @@ public interface Table {
 
     Reads reads();
 
-    /** Only a map with {@code entry-ttl: row} may be asked for this. */
+    /** Only a table with {@link Trait#COMPUTED_ROWS} may be asked for this. */
+    default UserBatches computedRows() {
+        throw new UnsupportedOperationException("the rows of " + name() + " hold what was put");
+    }
+
+    /** Only a table with {@link Trait#ROW_ENDS} may be asked for this. */
     Ends ends();
 
     Locks locks();

@@ -21,7 +21,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One of the user's own tables, with a column for each field of the values. Throughline adds nothing to it (docs/guides/your-tables.md). */
-public final class UserTable implements Table {
+final class UserTable implements Table {
 
     private final GridMapConfig config;
     private final UserLayout layout;
@@ -51,6 +51,15 @@ public final class UserTable implements Table {
     }
 
     @Override
+    public boolean has(Trait trait) {
+        return switch (trait) {
+            case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> true;
+            case ROW_ENDS -> false;
+            case CHANGE_NOTES -> config.isWatched();
+        };
+    }
+
+    @Override
     public KeyType keyType() {
         return layout.keyType();
     }
@@ -66,8 +75,9 @@ public final class UserTable implements Table {
         return documents.check(key, value, config.maxValueBytes());
     }
 
-    public RowDocuments documents() {
-        return documents;
+    @Override
+    public Object inAttempt(Object value) throws InvalidRowException {
+        return documents.inAttempt(value);
     }
 
     @Override
@@ -81,7 +91,12 @@ public final class UserTable implements Table {
     }
 
     @Override
-    public UserBatches batches() {
+    public Batches batches() {
+        return batches;
+    }
+
+    @Override
+    public UserBatches computedRows() {
         return batches;
     }
 

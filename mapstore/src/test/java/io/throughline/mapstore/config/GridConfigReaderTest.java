@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,8 +60,13 @@ class GridConfigReaderTest {
                         new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
                         new FallbackConfig(
                                 Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 1_000),
-                        List.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1024 * 1024)),
-                        null));
+                        List.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1024 * 1024)),
+                        null,
+                        ConsoleConfig.DEFAULT,
+                        Durability.STANDBYS,
+                        Set.of(),
+                        List.of(),
+                        MapPatterns.NONE));
     }
 
     @Test
@@ -126,7 +132,14 @@ class GridConfigReaderTest {
                                         4096,
                                         ReadFrom.ANY,
                                         0,
-                                        InitialLoad.RECENT),
+                                        InitialLoad.RECENT,
+                                        KeyFormat.TEXT,
+                                        null,
+                                        WholeMapCalls.MEMORY,
+                                        EntryTtl.MEMORY,
+                                        null,
+                                        OutsideWrites.AFTER_TTL,
+                                        Duration.ZERO),
                                 new GridMapConfig(
                                         "prices",
                                         ValueFormat.TEXT,
@@ -134,9 +147,20 @@ class GridConfigReaderTest {
                                         1024 * 1024,
                                         ReadFrom.STANDBY,
                                         0.8,
-                                        InitialLoad.NONE)),
+                                        InitialLoad.NONE,
+                                        KeyFormat.TEXT,
+                                        null,
+                                        WholeMapCalls.MEMORY,
+                                        EntryTtl.MEMORY,
+                                        null,
+                                        OutsideWrites.AFTER_TTL,
+                                        Duration.ZERO)),
                         UndeclaredMaps.MEMORY,
-                        new ConsoleConfig(false, true)));
+                        new ConsoleConfig(false, true),
+                        Durability.STANDBYS,
+                        Set.of(),
+                        List.of(),
+                        MapPatterns.NONE));
     }
 
     @Test

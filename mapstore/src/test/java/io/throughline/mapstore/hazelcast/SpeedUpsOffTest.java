@@ -23,7 +23,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.mapstore.config.AttemptsConfig;
 import io.throughline.mapstore.config.ConnectionsConfig;
+import io.throughline.mapstore.config.ConsoleConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.DatabaseConfig;
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.FallbackConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.config.ReadConfig;
 import io.throughline.mapstore.config.Secret;
@@ -27,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -243,7 +247,12 @@ class GridAgreementTest {
                 new ReadConfig(second, 1, 1, 1),
                 new AttemptsConfig(second, second),
                 new FallbackConfig(second, second, second, 1, 1),
-                List.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1)),
-                null);
+                List.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1)),
+                null,
+                ConsoleConfig.DEFAULT,
+                Durability.STANDBYS,
+                Set.of(),
+                List.of(),
+                MapPatterns.NONE);
     }
 }

@@ -17,12 +17,15 @@ import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.AttemptsConfig;
 import io.throughline.mapstore.config.ConnectionsConfig;
+import io.throughline.mapstore.config.ConsoleConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.DatabaseConfig;
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.FallbackConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadConfig;
@@ -66,9 +69,14 @@ class HazelcastSettingsTest {
             new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
             new FallbackConfig(Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 1_000),
             List.of(
-                    new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20),
-                    new GridMapConfig("orders@eu", ValueFormat.TEXT, "orders_eu", 1 << 20)),
-            UndeclaredMaps.REFUSE);
+                    GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20),
+                    GridMapConfig.plain("orders@eu", ValueFormat.TEXT, "orders_eu", 1 << 20)),
+            UndeclaredMaps.REFUSE,
+            ConsoleConfig.DEFAULT,
+            Durability.STANDBYS,
+            Set.of(),
+            List.of(),
+            MapPatterns.NONE);
 
     private static Config completed() {
         Config config = new Config();

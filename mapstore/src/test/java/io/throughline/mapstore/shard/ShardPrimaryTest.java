@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
@@ -13,9 +14,10 @@ import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.feature.wholemap.Scanners;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.ShardMap;
-import io.throughline.mapstore.scan.Scanners;
+import io.throughline.mapstore.store.ShardAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,9 +72,11 @@ class ShardPrimaryTest {
                                     former.passwordFile(), former.address(), promoted.address())));
             ShardConnections connections = connectionsTo(former);
             ShardConfig shard = config.shards().get(0);
-            ShardPrimary primary = connections.primaryOf(shard);
+            ShardAccess access = ShardAccess.open(shard, config.connections(), connections, new SimpleMeterRegistry());
+            access.pool().close(); // Only the test looks for the primary.
+            ShardPrimary primary = access.primary();
             Routes routes = new Routes(ShardMap.initial(config.partitions(), List.of(shard.name())), Map.of());
-            try (Scanners scanners = new Scanners(config, routes, Map.of(shard, primary), connections)) {
+            try (Scanners scanners = new Scanners(config, routes, List.of(access))) {
                 IntSupplier scannedPort =
                         () -> scanners.of("kv", 0).run(config.map("kv").orElseThrow(), ShardPrimaryTest::portOf);
                 assertThat(scannedPort.getAsInt()).isEqualTo(former.port());

@@ -11,6 +11,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.MapPattern;
+import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
@@ -58,7 +59,12 @@ class StatementVectorsTest {
                         0,
                         InitialLoad.NONE,
                         KeyFormat.TEXT,
-                        pattern),
+                        pattern,
+                        WholeMapCalls.MEMORY,
+                        EntryTtl.MEMORY,
+                        null,
+                        OutsideWrites.AFTER_TTL,
+                        Duration.ZERO),
                 actual.putObject("pattern, text keys, text values"));
         describe(expiring("m", ValueFormat.TEXT, null), actual.putObject("expiring, text keys, text values"));
         describe(expiring("m", ValueFormat.JSON, null), actual.putObject("expiring, text keys, json values"));
@@ -109,7 +115,9 @@ class StatementVectorsTest {
                 null,
                 WholeMapCalls.MEMORY,
                 EntryTtl.MEMORY,
-                new UserTableConfig("t", null, "shard-1", false, false, null, Map.of(), shape));
+                new UserTableConfig("t", null, "shard-1", false, false, null, Map.of(), shape),
+                OutsideWrites.AFTER_TTL,
+                Duration.ZERO);
     }
 
     private static GridMapConfig expiring(String name, ValueFormat format, @Nullable MapPattern pattern) {
@@ -124,13 +132,30 @@ class StatementVectorsTest {
                 KeyFormat.TEXT,
                 pattern,
                 WholeMapCalls.MEMORY,
-                EntryTtl.ROW);
+                EntryTtl.ROW,
+                null,
+                OutsideWrites.AFTER_TTL,
+                Duration.ZERO);
     }
 
     private void describe(KeyFormat keyFormat, ValueFormat valueFormat, ObjectNode all) throws IOException {
         ObjectNode statements = all.putObject(lowerCase(keyFormat) + " keys, " + lowerCase(valueFormat) + " values");
         describe(
-                new GridMapConfig("m", valueFormat, "m", 100, ReadFrom.PRIMARY, 0, InitialLoad.NONE, keyFormat),
+                new GridMapConfig(
+                        "m",
+                        valueFormat,
+                        "m",
+                        100,
+                        ReadFrom.PRIMARY,
+                        0,
+                        InitialLoad.NONE,
+                        keyFormat,
+                        null,
+                        WholeMapCalls.MEMORY,
+                        EntryTtl.MEMORY,
+                        null,
+                        OutsideWrites.AFTER_TTL,
+                        Duration.ZERO),
                 statements);
     }
 

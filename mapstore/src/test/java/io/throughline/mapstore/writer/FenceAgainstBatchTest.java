@@ -48,7 +48,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FenceAgainstBatchTest {
 
-    private static final Table KV = Table.of(new GridMapConfig("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int ROWS = 16;
 
     private GridDatabase database;

@@ -1,11 +1,14 @@
 package io.throughline.bench.compare.peers;
 
 import io.throughline.bench.load.format.KeyForm;
+import io.throughline.mapstore.config.EntryTtl;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.row.KeyType;
 import java.time.Duration;
@@ -139,8 +142,14 @@ public enum Peer {
                         ReadFrom.PRIMARY,
                         0,
                         InitialLoad.NONE,
-                        KeyFormat.LONG)
-                : new GridMapConfig(mapName(), ValueFormat.TEXT, schema(), MAX_VALUE_BYTES);
+                        KeyFormat.LONG,
+                        null,
+                        WholeMapCalls.MEMORY,
+                        EntryTtl.MEMORY,
+                        null,
+                        OutsideWrites.AFTER_TTL,
+                        Duration.ZERO)
+                : GridMapConfig.plain(mapName(), ValueFormat.TEXT, schema(), MAX_VALUE_BYTES);
     }
 
     /** Returns the partition of the key that has this name. All rows of a table of ten columns are where partition 0 is. */

@@ -2,6 +2,7 @@ package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.internal.util.Clock;
 import com.hazelcast.internal.util.HashUtil;
 import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.spi.impl.SerializationServiceSupport;
@@ -14,6 +15,11 @@ public final class HazelcastRuntime {
 
     public static boolean isRunningOnPartitionThread() {
         return ThreadUtil.isRunningOnPartitionThread();
+    }
+
+    /** Returns the time by which Hazelcast expires entries. */
+    public static long clockMillis() {
+        return Clock.currentTimeMillis();
     }
 
     /** Returns the byte order in which a client or a member serializes. The public API does not show a client's. */

@@ -37,7 +37,9 @@ public record ChangesTogether(IMapOpStep hazelcasts) implements IMapOpStep {
             change.setNewValue(Serialization.forHazelcast(value));
             changes.put(
                     arguments.key(change.getKey()),
-                    arguments.store().rowsExpire() ? ExpiringRecordStore.timed(value, change.getTtl()) : value);
+                    state.getRecordStore() instanceof GridRecordStore records
+                            ? records.forStore(value, change.getTtl())
+                            : value);
         }
         for (State change : state.getToRemove()) {
             changes.put(arguments.key(change.getKey()), null);

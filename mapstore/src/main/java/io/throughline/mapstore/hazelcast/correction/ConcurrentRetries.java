@@ -8,7 +8,7 @@ import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
 import com.hazelcast.spi.impl.operationservice.Offload;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;

@@ -13,7 +13,6 @@ import com.hazelcast.map.impl.operation.MultipleEntryWithPredicateOperation;
 import com.hazelcast.map.impl.operation.PartitionWideEntryOperation;
 import com.hazelcast.map.impl.operation.PutAllOperation;
 import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
-import com.hazelcast.map.impl.operation.PutTransientOperation;
 import com.hazelcast.map.impl.operation.RemoveIfSameOperation;
 import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
 import com.hazelcast.map.impl.operation.SetTtlOperation;
@@ -50,9 +49,7 @@ final class Corrections {
 
     /** Returns the first step of an operation whose turn has come. */
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
-        Route route = state.getRecordStore() instanceof ExpiringRecordStore
-                ? ExpiryRoute.around(routeOf(state), state)
-                : routeOf(state);
+        Route route = GridRecordStore.of(state).route(routeOf(state), state);
         Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
         // An operation without steps of its own, such as evict, never reaches the store.
         return hazelcasts == UtilSteps.DIRECT_RUN_STEP ? first : InputCheck.before(first, state);
@@ -93,15 +90,8 @@ final class Corrections {
         if (operation instanceof SetTtlOperation) {
             return copying(state, end -> List.of(end.getKey()), Corrections::stepOfSetTtl);
         }
-        if (operation instanceof ExpireOperation expire) {
-            return copying(state, end -> expire.keys(), step -> step);
-        }
-        if (operation instanceof ForgetOperation forget) {
-            return copying(state, end -> forget.keys(), step -> step);
-        }
-        if (operation instanceof PutTransientOperation
-                && state.getRecordStore().getExpirySystem() instanceof KeptExpiry) {
-            return step -> RoutedStep.step(Corrections::refuseTransient, null);
+        if (operation instanceof LocalOperation local) {
+            return copying(state, end -> local.keys(), step -> step);
         }
         if (operation instanceof ClearOperation) {
             return Backups.sending(state, Backups::ofOperation, step -> step);
@@ -142,12 +132,6 @@ final class Corrections {
     private static void refuseMerge(State state) {
         throw new UnsupportedOperationException("Map '" + state.getOperation().getName()
                 + "' refuses putAllWithMetadata, because its entries would stay in memory only. Use putAll.");
-    }
-
-    private static void refuseTransient(State state) {
-        throw new UnsupportedOperationException(
-                "Map '" + state.getOperation().getName()
-                        + "' refuses putTransient, because it has keep-for and would serve that value in place of the row's. Use set.");
     }
 
     private static void forgetEntry(State state) {

@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.correction;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.map.impl.MapServiceContext;
-import com.hazelcast.map.impl.query.QueryRunner;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.impl.IndexProvider;
 import com.hazelcast.query.impl.IndexRegistry;
@@ -11,7 +10,7 @@ import com.hazelcast.query.impl.predicates.IndexAwarePredicate;
 import com.hazelcast.query.impl.predicates.PagingPredicateImpl;
 import com.hazelcast.query.impl.predicates.QueryOptimizer;
 import com.hazelcast.query.impl.predicates.VisitablePredicate;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
 import java.util.Arrays;
 
 /**
@@ -22,7 +21,7 @@ import java.util.Arrays;
  *
  * <p>Thread-safe.
  */
-final class GridIndexes implements QueryOptimizer {
+public final class GridIndexes implements QueryOptimizer {
 
     private final QueryOptimizer hazelcasts;
     private final SerializationService serialization;
@@ -38,23 +37,21 @@ final class GridIndexes implements QueryOptimizer {
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    static void putInto(MapServiceContext context, java.util.function.Predicate<String> maps)
+    public static void putInto(Hooks hooks, MapServiceContext context, java.util.function.Predicate<String> maps)
             throws ReflectiveOperationException {
         // The optimizer comes first: without it, an index that leaves entries out would give wrong answers.
-        GridIndexes optimizer = new GridIndexes(
-                context.getQueryOptimizer(), context.getNodeEngine().getSerializationService());
-        Object runner = PrivateFields.get(context.getClass(), "mapQueryRunner", context);
-        PrivateFields.set(QueryRunner.class, "queryOptimizer", runner, optimizer);
-        PrivateFields.set(context.getClass(), "queryOptimizer", context, optimizer);
+        hooks.queries()
+                .wrapOptimizer(hazelcasts ->
+                        new GridIndexes(hazelcasts, context.getNodeEngine().getSerializationService()));
+        hooks.queries().wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, maps));
+        hooks.maps().wrapEventFilters(new TolerantFilters(context)::like);
+    }
 
-        IndexProvider plain = (IndexProvider) PrivateFields.get(context.getClass(), "indexProvider", context);
-        IndexProvider provider =
-                (node, config, extractors, serialization, copying, stats, partitions, partition, map) -> maps.test(map)
-                        ? new TolerantIndex(node, config, serialization, extractors, copying, stats, partitions, map)
-                        : plain.createIndex(
-                                node, config, extractors, serialization, copying, stats, partitions, partition, map);
-        PrivateFields.set(context.getClass(), "indexProvider", context, provider);
-        TolerantFilters.putInto(context);
+    private static IndexProvider tolerant(IndexProvider plain, java.util.function.Predicate<String> maps) {
+        return (node, config, extractors, serialization, copying, stats, partitions, partition, map) -> maps.test(map)
+                ? new TolerantIndex(node, config, serialization, extractors, copying, stats, partitions, map)
+                : plain.createIndex(
+                        node, config, extractors, serialization, copying, stats, partitions, partition, map);
     }
 
     @Override

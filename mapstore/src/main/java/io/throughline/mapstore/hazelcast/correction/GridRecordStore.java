@@ -5,34 +5,27 @@ import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.logging.ILogger;
-import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapEntries;
-import com.hazelcast.map.impl.MapKeyLoader;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapStoreWrapper;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.record.RecordFactory;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
-import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
-import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
-import com.hazelcast.map.impl.recordstore.expiry.ExpirySystem;
 import com.hazelcast.spi.impl.operationservice.OperationService;
 import com.hazelcast.wan.impl.CallerProvenance;
-import io.throughline.mapstore.hazelcast.feature.RefreshAhead;
-import io.throughline.mapstore.hazelcast.feature.RefreshAhead.Seen;
-import io.throughline.mapstore.hazelcast.feature.WholeMaps;
-import io.throughline.mapstore.hazelcast.feature.heap.CountedOperations;
-import io.throughline.mapstore.hazelcast.shared.Keeping;
+import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
-import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -47,10 +40,23 @@ import org.jspecify.annotations.Nullable;
  * <p>Hazelcast's own (5.7.0) takes a time to live of 0 for one without end, so that what SQL changes is never seen; and a delete that
  * has waited for its shard ends in a NullPointerException where the entry has expired meanwhile.
  *
+ * <p>A feature that changes how long entries live extends this class. Other features add themselves before the record store is used.
+ *
  * <p>As thread-safe as Hazelcast's.
  */
 @SuppressWarnings("rawtypes") // as Hazelcast's
-sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.Entries permits ExpiringRecordStore {
+public class GridRecordStore extends DefaultRecordStore {
+
+    /** A map store that chooses its record stores. */
+    public interface Source {
+        GridRecordStore newRecordStore(MapPartition place);
+    }
+
+    /** Is told of each read of an entry that is in memory, on the partition thread. */
+    @FunctionalInterface
+    public interface ReadListener {
+        void read(GridRecordStore store, Data key, Record<?> record, long now);
+    }
 
     /** Hazelcast keeps whole seconds in an int, of which the largest stands for no end ({@code ExpirationTimeSetter}). */
     private static final long NO_END = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE);
@@ -58,28 +64,76 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
     /** An entry that has less time left may expire between two looks at it. */
     private static final long SURELY_THERE_MILLIS = 200;
 
-    private final @Nullable RefreshAhead refreshAhead;
-    private final WholeMaps wholeMaps;
     private final AtomicInteger loading = new AtomicInteger();
-    private final TransactionLocks transactionLocks = new TransactionLocks(this);
-    private final OperationQueue queue =
-            new OperationQueue(CountedOperations.of(this), transactionLocks, this::forgetIfReplaced);
+    private final TransactionLocks transactionLocks;
+    private OperationQueue queue;
+    private @Nullable ReadListener readListener;
+    private @Nullable WholeMaps wholeMaps;
     private Map<Data, Object> asIfInMemory = Map.of();
 
+    @SuppressWarnings("this-escape") // The locks and the queue call this object only when an operation runs.
+    public GridRecordStore(MapPartition place) {
+        super(
+                place.map(),
+                place.partition(),
+                place.keys(),
+                place.map().getMapServiceContext().getNodeEngine().getLogger(GridRecordStore.class));
+        this.transactionLocks = new TransactionLocks(this);
+        this.queue = queueOf(new LinkedHashSet<>());
+    }
+
+    /** Returns the record store that the map's store chooses, or null if that store is not ours. */
+    public static @Nullable GridRecordStore create(MapPartition place) {
+        MapStoreWrapper wrapper = place.map().getMapStoreContext().getMapStoreWrapper();
+        if (wrapper == null || !(wrapper.getImpl() instanceof Source store)) {
+            return null;
+        }
+        GridRecordStore records = store.newRecordStore(place);
+        SerializedDataStore.putInto(records);
+        return records;
+    }
+
+    /** Lets the operations wait in the given set, which is empty and keeps the order of arrival. */
+    public void queueIn(Set<MapOperation> operations) {
+        queue = queueOf(operations);
+    }
+
+    private OperationQueue queueOf(Set<MapOperation> operations) {
+        return new OperationQueue(operations, transactionLocks, this::operationEnded);
+    }
+
+    public void setReadListener(ReadListener listener) {
+        readListener = listener;
+    }
+
+    /** Sets who loads the whole map. Hazelcast asks that of the owner of the partition of the map's name. */
+    public void setWholeMaps(WholeMaps loads) {
+        wholeMaps = loads;
+    }
+
     /**
-     * @param refreshAhead null where the map's entries are left to expire
-     * @param wholeMaps does what the member is asked for as the owner of the partition of the map's name
+     * Returns the route of an operation whose turn has come, or null for Hazelcast's own steps.
+     *
+     * @param usual the route that {@link Corrections} has chosen
      */
-    GridRecordStore(
-            MapContainer map,
-            int partition,
-            @Nullable MapKeyLoader keys,
-            ILogger logger,
-            @Nullable RefreshAhead refreshAhead,
-            WholeMaps wholeMaps) {
-        super(map, partition, keys, logger);
-        this.refreshAhead = refreshAhead;
-        this.wholeMaps = wholeMaps;
+    protected @Nullable Route route(@Nullable Route usual, State state) {
+        return usual;
+    }
+
+    /** Called when an operation leaves the queue, with an answer or an error. */
+    protected void operationEnded() {}
+
+    /** Returns what the map's store is given for a value that is written with this time to live. */
+    protected Object forStore(Object value, long ttl) {
+        return value;
+    }
+
+    /** Called with the end of a row that has just been read. By default, rows have no end. */
+    public void rowEndsAt(Data key, long end) {}
+
+    /** When memory is short, the entries with the lowest rank leave first. By default, those are the next to expire. */
+    public long evictionRank(Data key) {
+        return expirySystem.getExpiryMetadata(key).getExpirationTime();
     }
 
     /** Returns the record store of an operation's current step. It is a new one after the map has been destroyed. */
@@ -93,28 +147,8 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
     }
 
     @Override
-    protected ExpirySystem createExpirySystem(MapContainer map) {
-        Keeping keeping = StoreArguments.keeping(map);
-        return keeping == null ? super.createExpirySystem(map) : new KeptExpiry(this, map, keeping);
-    }
-
-    @Override
     public Set<MapOperation> getOffloadedOperations() {
         return queue;
-    }
-
-    /**
-     * An operation that was queued when its map was destroyed ends in the map's new record store, but outside that store's queue
-     * ({@code StepSupplier.refreshState}). It may bring an old row there after that row's eviction.
-     */
-    private void forgetIfReplaced() {
-        if (getExpirySystem() instanceof KeptExpiry) {
-            RecordStore<?> current = mapServiceContext.getExistingRecordStore(partitionId, name);
-            if (current != null && current != this) {
-                var unused = LocalOperations.run(
-                        mapServiceContext.getNodeEngine(), new ForgetOperation(name, null), partitionId);
-            }
-        }
     }
 
     TransactionLocks transactionLocks() {
@@ -235,13 +269,13 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
     /** {@code IMap.loadAll(boolean)} comes here, on the owner of the partition of the map's name. */
     @Override
     public void loadAll(boolean replaceExistingValues) {
-        wholeMaps.load(name, replaceExistingValues);
+        Objects.requireNonNull(wholeMaps).load(name, replaceExistingValues);
     }
 
     /** Asked by who waits for {@link #loadAll}. */
     @Override
     public boolean isKeyLoadFinished() {
-        return wholeMaps.isLoaded(name);
+        return Objects.requireNonNull(wholeMaps).isLoaded(name);
     }
 
     /** {@code IMap.loadAll(Set, boolean)} comes here, on the owner of the keys. */
@@ -281,35 +315,10 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
     @Override
     public void accessRecord(Data key, Record record, long now) {
         super.accessRecord(key, record, now);
-        if (getExpirySystem() instanceof KeptExpiry kept) {
-            kept.used(key, now);
-        }
-        if (refreshAhead != null) {
-            refreshAhead.read(key, partitionId, record, getExpirySystem().getExpiryMetadata(key), now);
+        if (readListener != null) {
+            readListener.read(this, key, record, now);
         }
     }
-
-    @Override
-    public boolean refresh(Data key, Seen seen, @Nullable Data row, long end) {
-        Record record = getRecordOrNull(key, false);
-        if (!seen.isStill(record) || isLocked(key)) {
-            return false;
-        }
-        if (row != null && valueComparator.isEqual(row, record.getValue(), serializationService)) {
-            getExpirySystem().add(key, seen.at(), seen.at());
-            rowEndsAt(key, end);
-            return false;
-        }
-        evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.TTL, false);
-        if (row != null) {
-            onLoadRecord(key, getOldValueWithTtlTupleOrNull(row, seen.at()), false, thisAddress, seen.at());
-            rowEndsAt(key, end);
-        }
-        return true;
-    }
-
-    /** Called with the end of a row that has just been read. Only the rows of an {@link ExpiringRecordStore} have one. */
-    void rowEndsAt(Data key, long end) {}
 
     private static boolean isEndless(long ttl) {
         return ttl == 0 || ttl >= NO_END;
@@ -385,7 +394,7 @@ sealed class GridRecordStore extends DefaultRecordStore implements RefreshAhead.
     }
 
     /** @param key null for all keys of the map, because Hazelcast has no invalidation for one partition */
-    void invalidateNearCaches(@Nullable Data key) {
+    public void invalidateNearCaches(@Nullable Data key) {
         if (mapContainer.hasInvalidationListener()) {
             Invalidator invalidator = mapServiceContext.getMapNearCacheManager().getInvalidator();
             UUID source = mapServiceContext.getNodeEngine().getLocalMember().getUuid();

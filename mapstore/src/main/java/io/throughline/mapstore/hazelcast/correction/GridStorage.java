@@ -8,7 +8,7 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.CustomStepAwareStorage;
 import com.hazelcast.map.impl.recordstore.StorageImpl;
 import com.hazelcast.map.impl.recordstore.expiry.ExpirySystem;
-import io.throughline.mapstore.hazelcast.shared.StepFields;
+import io.throughline.mapstore.hazelcast.hook.StepFields;
 import java.util.function.Consumer;
 
 /**

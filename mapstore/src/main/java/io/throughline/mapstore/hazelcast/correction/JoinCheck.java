@@ -4,7 +4,7 @@ import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.impl.JoinRequest;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.writer.GridMembers;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -39,11 +39,11 @@ public final class JoinCheck implements InvocationHandler {
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
     public static void putInto(Node node, GridMembers members) throws ReflectiveOperationException {
-        Object wrapped = Proxy.newProxyInstance(
+        NodeExtension wrapped = (NodeExtension) Proxy.newProxyInstance(
                 NodeExtension.class.getClassLoader(),
                 new Class<?>[] {NodeExtension.class},
                 new JoinCheck(node, members));
-        PrivateFields.set(Node.class, "nodeExtension", node, wrapped);
+        NodeHooks.replaceExtension(node, wrapped);
     }
 
     @Override

@@ -4,12 +4,11 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
-import com.hazelcast.internal.cluster.impl.AbstractJoiner;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.cluster.impl.SplitBrainJoinMessage;
 import com.hazelcast.internal.cluster.impl.TcpIpJoiner;
 import com.hazelcast.internal.cluster.impl.operations.SplitBrainMergeValidationOp;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.HashSet;
 import java.util.Map;
@@ -57,7 +56,7 @@ public final class MergeFilter extends ConcurrentHashMap<Address, Boolean> {
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
     public static void putInto(Node node, TcpIpJoiner joiner, GridMembers members) throws ReflectiveOperationException {
-        PrivateFields.set(AbstractJoiner.class, "blacklistedAddresses", joiner, new MergeFilter(node, joiner, members));
+        NodeHooks.replaceSkippedAddresses(joiner, new MergeFilter(node, joiner, members));
     }
 
     /** Also called by whoever prints this map, and before the member has joined: then nobody is asked. */

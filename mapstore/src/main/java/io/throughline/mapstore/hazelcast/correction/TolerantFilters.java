@@ -8,11 +8,8 @@ import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.MapStoreWrapper;
 import com.hazelcast.map.impl.event.DefaultEntryEventFilteringStrategy;
 import com.hazelcast.map.impl.event.FilteringStrategy;
-import com.hazelcast.map.impl.event.MapEventPublisherImpl;
-import com.hazelcast.map.impl.event.QueryCacheEventPublisher;
 import com.hazelcast.map.impl.event.QueryCacheNaturalFilteringStrategy;
 import com.hazelcast.spi.impl.eventservice.EventFilter;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,27 +29,15 @@ final class TolerantFilters {
 
     private static final Logger log = LoggerFactory.getLogger(TolerantFilters.class);
 
-    private static final String FIELD = "filteringStrategy";
-
     private final MapServiceContext context;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    private TolerantFilters(MapServiceContext context) {
+    TolerantFilters(MapServiceContext context) {
         this.context = context;
     }
 
-    /** @throws ReflectiveOperationException if this Hazelcast has other fields */
-    static void putInto(MapServiceContext context) throws ReflectiveOperationException {
-        Object events = context.getMapEventPublisher();
-        Object caches = PrivateFields.get(MapEventPublisherImpl.class, "queryCacheEventPublisher", events);
-        FilteringStrategy ours =
-                new TolerantFilters(context).like(PrivateFields.get(MapEventPublisherImpl.class, FIELD, events));
-        PrivateFields.set(MapEventPublisherImpl.class, FIELD, events, ours);
-        PrivateFields.set(QueryCacheEventPublisher.class, FIELD, caches, ours);
-    }
-
     /** Query caches look at the class of the strategy, so a wrapper would not do. */
-    private FilteringStrategy like(Object hazelcasts) {
+    FilteringStrategy like(FilteringStrategy hazelcasts) {
         var serialization =
                 (InternalSerializationService) context.getNodeEngine().getSerializationService();
         if (hazelcasts instanceof DefaultEntryEventFilteringStrategy) {

@@ -2,12 +2,12 @@ package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.internal.services.TransactionalService;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.map.impl.tx.TransactionalMapProxy;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.transaction.TransactionalObject;
 import com.hazelcast.transaction.impl.Transaction;
-import io.throughline.mapstore.hazelcast.feature.stored.TransactionQueries;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -18,15 +18,13 @@ import java.util.function.Predicate;
  */
 public final class TransactionMap extends TransactionalMapProxy {
 
-    private TransactionMap(String map, MapService service, NodeEngineImpl engine, Transaction transaction) {
-        super(map, service, engine, transaction);
+    /** A query engine that can answer from a map's rows instead of its memory. */
+    public interface RowQueries extends QueryEngine {
+        boolean readsRows(String map);
     }
 
-    private static TransactionMap create(
-            String name, MapService service, NodeEngineImpl engine, Transaction transaction) {
-        TransactionMap map = new TransactionMap(name, service, engine, transaction);
-        TransactionQueries.putInto(map, engine, service.getMapServiceContext());
-        return map;
+    private TransactionMap(String map, MapService service, NodeEngineImpl engine, Transaction transaction) {
+        super(map, service, engine, transaction);
     }
 
     /**
@@ -34,16 +32,14 @@ public final class TransactionMap extends TransactionalMapProxy {
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    public static void putInto(NodeEngineImpl engine, Predicate<String> maps) throws ReflectiveOperationException {
-        MapService service = engine.getService(MapService.SERVICE_NAME);
-        String field = "transactionalService";
-        TransactionalService hazelcasts = (TransactionalService) PrivateFields.get(MapService.class, field, service);
-        PrivateFields.set(MapService.class, field, service, new TransactionalService() {
+    public static void putInto(Hooks hooks, NodeEngineImpl engine, Predicate<String> maps)
+            throws ReflectiveOperationException {
+        hooks.maps().wrapTransactions(hazelcasts -> new TransactionalService() {
             @Override
             @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
             public <T extends TransactionalObject> T createTransactionalObject(String map, Transaction transaction) {
                 return maps.test(map)
-                        ? (T) create(map, service, engine, transaction)
+                        ? (T) new TransactionMap(map, hooks.context().service(), engine, transaction)
                         : hazelcasts.createTransactionalObject(map, transaction);
             }
 
@@ -68,6 +64,8 @@ public final class TransactionMap extends TransactionalMapProxy {
     /** Hazelcast's own size asks the partitions. The keys come from a query, and take the transaction's writes into account. */
     @Override
     public int size() {
-        return TransactionQueries.areForMemory(getNodeEngine(), name) ? super.size() : keySet().size();
+        return mapServiceContext.getQueryEngine(name) instanceof RowQueries queries && queries.readsRows(name)
+                ? keySet().size()
+                : super.size();
     }
 }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks an owner to clear some keys, because Hazelcast's {@code clear} takes no keys. It travels as the processor of an
  * {@code executeOnKeys}, whose steps the owner replaces ({@code Clearing}). Each deleted key has an answer.
+ *
+ * <p>Members of other releases look this class up by its name, so it must stay in this package.
  */
 public final class ClearKeys implements EntryProcessor<Object, @Nullable Object, Boolean>, DataSerializable {
 

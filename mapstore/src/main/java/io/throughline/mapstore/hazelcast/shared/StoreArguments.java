@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.shared;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapServiceContext;
-import com.hazelcast.map.impl.MapStoreWrapper;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
@@ -23,18 +22,11 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
         boolean takesSerializedValues();
 
-        /** Tells whether the store takes a {@link TimedWrite}, and may return an {@link EndingValue}. */
-        boolean rowsExpire();
-
-        /** Tells whether the rows are in a user's table, where a row may differ from the value that was put. */
+        /** Tells whether rows are read back after a put, because they may differ from its value. */
         boolean readsBack();
 
         /** Tells whether the values are Compact records of such rows. */
         boolean takesRecords();
-
-        /** Returns null unless the map has {@code keep-for}. */
-        @Nullable
-        Keeping keeping();
 
         /** Stores a value, and returns what memory has to hold for it. */
         Object storeAndKeep(Object key, Object value);
@@ -56,24 +48,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
                 map.getMapStoreContext().getMapStoreWrapper().getImpl());
     }
 
-    /** Tells whether the map has a store of ours that takes serialized keys or values, or that reads its rows back. */
-    public static boolean needConversion(MapContainer map) {
-        MapStoreWrapper wrapper = map.getMapStoreContext().getMapStoreWrapper();
-        return wrapper != null
-                && wrapper.getImpl() instanceof Source store
-                && (store.takesSerializedKeys() || store.takesSerializedValues() || store.readsBack());
-    }
-
-    /** Tells whether the map has a store of ours with {@code entry-ttl: row}. */
-    public static boolean rowsExpire(MapContainer map) {
-        MapStoreWrapper wrapper = map.getMapStoreContext().getMapStoreWrapper();
-        return wrapper != null && wrapper.getImpl() instanceof Source store && store.rowsExpire();
-    }
-
-    /** Returns null unless the map has a store of ours with {@code keep-for}. */
-    public static @Nullable Keeping keeping(MapContainer map) {
-        MapStoreWrapper wrapper = map.getMapStoreContext().getMapStoreWrapper();
-        return wrapper != null && wrapper.getImpl() instanceof Source store ? store.keeping() : null;
+    /** Tells whether the store takes serialized keys or values, or reads its rows back. */
+    public boolean needConversion() {
+        return store.takesSerializedKeys() || store.takesSerializedValues() || store.readsBack();
     }
 
     public Object key(Data key) {

@@ -1,6 +1,4 @@
-/**
- * What several patches use: access to private fields, and the means to replace the steps of an operation.
- */
+/** What several patches use: their states, the arguments and errors of a store, and the means to replace the steps of an operation. */
 @NullMarked
 package io.throughline.mapstore.hazelcast.shared;
 

@@ -9,15 +9,13 @@ import com.hazelcast.internal.networking.OutboundPipeline;
 import com.hazelcast.internal.networking.nio.NioOutboundPipeline;
 import com.hazelcast.internal.networking.nio.NioOutboundPipeline.State;
 import com.hazelcast.internal.networking.nio.NioThread;
-import com.hazelcast.internal.server.ServerConnection;
-import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import com.hazelcast.internal.util.counters.Counter;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.NodeHooks;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -42,7 +40,7 @@ public final class CoalescingChannel implements Channel {
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
     public static void link() throws ReflectiveOperationException {
         PrivateFields.require(NioOutboundPipeline.class, "scheduled", "writeQueuePendingBytes");
-        PrivateFields.require(TcpServerConnection.class, "channel");
+        NodeHooks.linkChannel();
     }
 
     /**
@@ -51,8 +49,7 @@ public final class CoalescingChannel implements Channel {
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
     public static void putInPlaceOf(Channel channel, WriteCoalescer coalescer) throws ReflectiveOperationException {
-        Object connection = Objects.requireNonNull(channel.attributeMap().get(ServerConnection.class));
-        PrivateFields.set(TcpServerConnection.class, "channel", connection, new CoalescingChannel(channel, coalescer));
+        NodeHooks.replaceChannel(channel, new CoalescingChannel(channel, coalescer));
     }
 
     @Override

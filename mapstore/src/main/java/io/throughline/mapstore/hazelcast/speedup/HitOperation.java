@@ -14,7 +14,6 @@ import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.operationservice.BlockingOperation;
 import com.hazelcast.spi.impl.operationservice.CallStatus;
 import com.hazelcast.spi.impl.operationservice.WaitNotifyKey;
-import io.throughline.mapstore.hazelcast.feature.GetCounts;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import org.jspecify.annotations.Nullable;
 

@@ -18,7 +18,7 @@ import io.throughline.mapstore.fixture.RowHistory;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.TwoRuns;
 import io.throughline.mapstore.hazelcast.StackingExecutor;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -17,7 +17,7 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import io.throughline.mapstore.hazelcast.Hang;
 import io.throughline.mapstore.hazelcast.PatchedNode;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -28,7 +28,7 @@ import com.hazelcast.query.impl.InternalIndex;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import io.throughline.mapstore.hazelcast.Hang;
 import io.throughline.mapstore.hazelcast.PatchedNode;
-import io.throughline.mapstore.hazelcast.shared.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

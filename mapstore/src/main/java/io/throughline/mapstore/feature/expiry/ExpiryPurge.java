@@ -1,0 +1,171 @@
+package io.throughline.mapstore.feature.expiry;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import io.throughline.mapstore.shard.ShardConnection;
+import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.store.MemberShard;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Ends.ExpiredKey;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the expired rows of this member's partitions on one shard, and has their partitions remove them. Each shard has its own thread,
+ * so a failing shard delays no other. Reads never depend on the purge, because they leave out expired rows themselves.
+ */
+final class ExpiryPurge implements MemberShard.Task {
+
+    private static final Logger log = LoggerFactory.getLogger(ExpiryPurge.class);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** Longer than a write takes to fail. Only an operation that Hazelcast has dropped gets no answer by then. */
+    private static final Duration LONGEST_STEP = Duration.ofMinutes(2);
+
+    private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
+
+    /** One step's rows share the write lane with the application's puts, and their values pass through the heap. */
+    private static final int ROWS_EACH_STEP = 250;
+
+    private static final long BYTES_EACH_STEP = 4 << 20;
+
+    private final ShardPool pool;
+    private final List<Table> tables;
+    private final Supplier<List<Integer>> partitions;
+    private final RowEnds ends;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private long nextWarning = System.nanoTime();
+
+    /**
+     * @param tables those with {@code entry-ttl: row}
+     * @param partitions returns the partitions that this member may write now
+     */
+    ExpiryPurge(ShardPool pool, List<Table> tables, Supplier<List<Integer>> partitions, RowEnds ends) {
+        this.pool = pool;
+        this.tables = tables;
+        this.partitions = partitions;
+        this.ends = ends;
+    }
+
+    @Override
+    public void start() {
+        Thread thread = new Thread(this::run, "throughline-" + pool.shard() + "-expiry");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void run() {
+        List<Pass> passes = tables.stream().map(Pass::new).toList();
+        try {
+            boolean more = false;
+            while (!closed.await(more ? 0 : INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                more = false;
+                for (Pass pass : passes) {
+                    more |= pass.step();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Goes through the expired rows of one table. A row that stays, for example because it is locked, is skipped until the next pass. */
+    private final class Pass {
+
+        private final Table table;
+        private Set<ExpiredKey> tried = Set.of();
+        private int skipped;
+
+        Pass(Table table) {
+            this.table = table;
+        }
+
+        /** Returns whether more rows may be waiting. */
+        boolean step() throws InterruptedException {
+            try {
+                List<ExpiredKey> found = find();
+                List<ExpiredKey> fresh =
+                        found.stream().filter(key -> !tried.contains(key)).toList();
+                skipped += found.size() - fresh.size();
+                List<ExpiredKey> taken = withinBytes(fresh);
+                tried = new HashSet<>(taken);
+                if (expire(taken) && (found.size() == ROWS_EACH_STEP || taken.size() < fresh.size())) {
+                    return true;
+                }
+            } catch (SQLException | TimeoutException | RuntimeException | Error failure) {
+                warn(failure);
+            }
+            tried = Set.of();
+            skipped = 0;
+            return false;
+        }
+
+        private List<ExpiredKey> find() throws SQLException {
+            List<Integer> owned = partitions.get();
+            if (owned.isEmpty()) {
+                return List.of();
+            }
+            try (ShardConnection connection = pool.connect()) {
+                return table.ends().expired(connection.jdbc(), owned, skipped, ROWS_EACH_STEP);
+            }
+        }
+
+        /** Returns false if every partition has failed, which suggests that the shard takes no writes. */
+        private boolean expire(List<ExpiredKey> keys) throws InterruptedException, TimeoutException {
+            List<CompletableFuture<?>> operations = new ArrayList<>();
+            keys.stream()
+                    .collect(
+                            groupingBy(ExpiredKey::map, mapping(key -> key.key().toObject(), toList())))
+                    .forEach((map, ofMap) -> operations.addAll(ends.expire(map, ofMap)));
+            boolean worked = operations.isEmpty();
+            for (CompletableFuture<?> operation : operations) {
+                try {
+                    operation.get(LONGEST_STEP.toSeconds(), TimeUnit.SECONDS);
+                    worked = true;
+                } catch (ExecutionException failure) {
+                    warn(failure);
+                }
+            }
+            return worked;
+        }
+
+        private void warn(Throwable failure) {
+            if (closed.getCount() > 0 && System.nanoTime() - nextWarning >= 0) {
+                nextWarning = System.nanoTime() + BETWEEN_WARNINGS.toNanos();
+                log.warn(
+                        "Expired rows of {} on {} could not be purged, so their events are late. The purge tries again: {}",
+                        table.name(),
+                        pool.shard(),
+                        failure.getMessage());
+            }
+        }
+    }
+
+    private static List<ExpiredKey> withinBytes(List<ExpiredKey> keys) {
+        int count = 0;
+        for (long bytes = 0; count < keys.size() && bytes < BYTES_EACH_STEP; count++) {
+            bytes += keys.get(count).bytes();
+        }
+        return keys.subList(0, count);
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+    }
+}

@@ -1,0 +1,54 @@
+package io.throughline.mapstore.feature.expiry;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Ends the expired entries of a member's own partitions, and tells the listeners. Keys and values are as a store has them. Thread-safe. */
+final class RowEnds {
+
+    private final NodeEngineImpl engine;
+
+    RowEnds(MemberInternals member) {
+        this.engine = member.engine();
+    }
+
+    /** Starts one {@link ExpireOperation} for each partition of the keys. It fails if this member does not own that partition. */
+    List<CompletableFuture<?>> expire(String map, List<Object> keys) {
+        return keys.stream()
+                .map(this::data)
+                .collect(Collectors.groupingBy(engine.getPartitionService()::getPartitionId))
+                .entrySet()
+                .stream()
+                .<CompletableFuture<?>>map(
+                        partition -> new ExpireOperation(map, partition.getValue()).start(engine, partition.getKey()))
+                .toList();
+    }
+
+    /**
+     * Publishes {@code expired} on the partition thread. If a store calls this before it returns, the event comes before that of the
+     * store's own operation.
+     */
+    void announce(String map, int partition, Object key, @Nullable Object oldValue) {
+        Data keyData = data(key);
+        Data valueData = oldValue == null ? null : data(oldValue);
+        MapService service = engine.getService(MapService.SERVICE_NAME);
+        engine.getOperationService().execute(new PartitionTask(partition, () -> {
+            if (service.getMapServiceContext().getExistingRecordStore(partition, map)
+                    instanceof ExpiringRecordStore store) {
+                store.rowExpired(keyData, valueData);
+            }
+        }));
+    }
+
+    private Data data(Object object) {
+        return engine.toData(Serialization.forHazelcast(object));
+    }
+}

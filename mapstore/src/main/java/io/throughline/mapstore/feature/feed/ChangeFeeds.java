@@ -1,0 +1,113 @@
+package io.throughline.mapstore.feature.feed;
+
+import io.throughline.mapstore.FeedStatus;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.routing.Routes;
+import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.store.MapWiring;
+import io.throughline.mapstore.store.MemberCore;
+import io.throughline.mapstore.store.MemberShard;
+import io.throughline.mapstore.table.Table;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A member's change feeds, one for each shard that has a map with {@code outside-writes: seen-at-once}. Thread-safe. */
+public final class ChangeFeeds implements Feature {
+
+    /** Other members begin their leases after their next heartbeat, which comes every two seconds. */
+    private static final Duration UNTIL_OTHERS_LEASE = Duration.ofSeconds(3);
+
+    private final MemberCore core;
+    private final HeldEntries entries;
+    private final GridConfig config;
+    private final Routes routes;
+    private final Map<String, ChangeFeed> feeds = new LinkedHashMap<>();
+
+    public ChangeFeeds(MemberCore core) {
+        this.core = core;
+        this.config = core.config();
+        this.entries = new HeldEntries(core.member());
+        this.routes = core.routes();
+    }
+
+    @Override
+    public void install() {
+        core.shards().forEach(this::watch);
+    }
+
+    private void watch(MemberShard shard) {
+        Map<Table, List<Integer>> partitions = new LinkedHashMap<>();
+        for (GridMapConfig map : config.tables()) {
+            if (map.isWatched() && map.isOn(shard.name())) {
+                partitions.put(
+                        Table.of(map),
+                        IntStream.range(0, config.partitions())
+                                .filter(partition ->
+                                        routes.shardOf(map.name(), partition).equals(shard.name()))
+                                .boxed()
+                                .toList());
+            }
+        }
+        if (partitions.isEmpty()) {
+            ChangeFeed.meterAbsent(shard.name(), core.meters());
+        } else {
+            ChangeFeed feed = new ChangeFeed(
+                    shard.pool(),
+                    shard.access().primary(),
+                    partitions,
+                    new MemberOfFeed(core, shard, entries),
+                    core.meters());
+            feeds.put(shard.name(), feed);
+            shard.add(feed);
+        }
+    }
+
+    private TableLeases leasesOf(Table table, int partition) {
+        ChangeFeed feed = Objects.requireNonNull(feeds.get(routes.shardOf(table.map(), partition)));
+        return Objects.requireNonNull(feed.tables().get(table.name()));
+    }
+
+    @Override
+    public @Nullable MapFeature forMap(MapWiring map) {
+        Table table = map.table();
+        if (!table.config().keepsEntries()) {
+            return null;
+        }
+        List<TableLeases> byPartition = IntStream.range(0, config.partitions())
+                .mapToObj(partition -> leasesOf(table, partition))
+                .toList();
+        return new KeptMap(table.config().keepFor(), byPartition, entries);
+    }
+
+    @Override
+    public void beforeGain(int partition) {
+        feeds.values().forEach(feed -> feed.tables().values().forEach(leases -> leases.doubt(partition)));
+    }
+
+    /**
+     * Drops what a partition has brought with it. The previous owner may have evicted an entry after it had sent the copy, or its eviction
+     * may not have reached the backup. The copy would then be older than what a client has already read.
+     */
+    @Override
+    public void beforeServing(int partition) {
+        entries.mapsIn(partition).stream()
+                .filter(map -> config.map(map).filter(GridMapConfig::isWatched).isPresent())
+                .forEach(map -> entries.forgetNow(map, partition));
+    }
+
+    /** A lease begins by dropping the partition's entries, so an initial load has to wait for this. */
+    public boolean haveBegun() {
+        return feeds.values().stream().allMatch(feed -> feed.hasLeasedFor(UNTIL_OTHERS_LEASE));
+    }
+
+    public List<FeedStatus> statuses() {
+        return feeds.values().stream().map(ChangeFeed::status).toList();
+    }
+}

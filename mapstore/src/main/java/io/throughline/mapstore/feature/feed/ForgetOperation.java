@@ -1,0 +1,67 @@
+package io.throughline.mapstore.feature.feed;
+
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.ExceptionUtil;
+import com.hazelcast.map.impl.recordstore.Storage;
+import com.hazelcast.spi.impl.NodeEngine;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.LocalOperation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evicts entries whose rows others have changed, also locked ones. It waits in the queue of its map and partition, so it comes after every
+ * load that may have read an old row.
+ */
+final class ForgetOperation extends LocalOperation {
+
+    private final boolean everything;
+    private final List<Data> keys;
+
+    /** @param keys null for all entries */
+    ForgetOperation(String map, @Nullable List<Data> keys) {
+        super(map);
+        this.everything = keys == null;
+        this.keys = keys == null ? new ArrayList<>() : keys;
+    }
+
+    @Override
+    protected List<Data> keys() {
+        return keys;
+    }
+
+    /** Evicts on the calling thread, which must be the partition's. It passes the queue, and works while the partition is migrating. */
+    void runNow(NodeEngine engine, int partition) {
+        address(engine, partition);
+        try {
+            beforeRun();
+            run();
+            afterRun();
+        } catch (Exception failure) {
+            throw ExceptionUtil.rethrow(failure);
+        }
+    }
+
+    @Override
+    protected void runInternal() {
+        if (everything) {
+            Storage<?, ?> storage = recordStore.getStorage();
+            storage.mutationTolerantIterator().forEachRemaining(entry -> keys.add(entry.getKey()));
+        }
+        for (Data key : keys) {
+            Object value = recordStore.evict(key, false);
+            if (value != null) {
+                mapEventPublisher.publishEvent(
+                        getNodeEngine().getThisAddress(), name, EntryEventType.EVICTED, key, value, null);
+                if (!everything) {
+                    invalidateNearCache(key); // The record store does that for an absent key.
+                }
+            }
+        }
+        if (everything && recordStore instanceof GridRecordStore store) {
+            store.invalidateNearCaches(null); // They may remember any key as absent.
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.throughline.mapstore.feature.feed;
+
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.table.RowAddress;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A map with {@code keep-for}. Thread-safe.
+ *
+ * @param leases for each partition, the leases of the map's table on the partition's shard
+ */
+record KeptMap(Duration keepFor, List<TableLeases> leases, HeldEntries entries) implements MapFeature {
+
+    /** Returns the moment up to which a partition's memory has seen all changes. */
+    long provenMillis(int partition) {
+        return leases.get(partition).provenMillis(partition);
+    }
+
+    @Override
+    public GridRecordStore newRecordStore(MapPartition place) {
+        return new KeptRecordStore(place, this);
+    }
+
+    @Override
+    public void storeBegins(RowAddress row) {
+        entries.storeBegins(row.table().map(), row.partition(), row.key().toObject());
+    }
+
+    /** The feed skips the members' own batches, so it would not tell if this one still commits. */
+    @Override
+    public void outcomeUnknown(int partition) {
+        leases.get(partition).doubt(partition);
+    }
+}

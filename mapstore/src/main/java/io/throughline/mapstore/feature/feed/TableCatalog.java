@@ -1,0 +1,56 @@
+package io.throughline.mapstore.feature.feed;
+
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.table.ChangeNotes;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * What the catalog says about a watched table. Triggers miss what DDL does to rows, and they can be switched off, so members compare this
+ * once a second.
+ *
+ * @param fingerprint changes with the table's files, columns, partitions and triggers, also if a trigger is disabled and enabled again
+ * @param watched whether every update and delete fires a trigger of ours
+ */
+record TableCatalog(String fingerprint, boolean watched) {
+
+    /**
+     * Takes no lock on the table, as pg_partition_tree would. In tgtype, 1 is FOR EACH ROW, 8 is DELETE and 16 is UPDATE. A subscription fires
+     * only row triggers that are enabled ALWAYS.
+     */
+    private static final String QUERY = """
+            WITH RECURSIVE tree (relation) AS (
+                SELECT to_regclass(?)::oid
+                UNION SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = relation AND NOT inhdetachpending
+            ), noting AS (SELECT oid, prosrc FROM pg_proc WHERE oid = to_regproc(?))
+            SELECT md5(concat_ws('/', (SELECT prosrc FROM noting), pg_relation_filenode('throughline.change'),
+                    string_agg(concat_ws(',', class.oid, relfilenode, triggers.versions, columns.types), ';' ORDER BY class.oid))),
+                coalesce(bool_and(coalesce(triggers.events, 0) & 24 = 24), false)
+            FROM tree JOIN pg_class AS class ON class.oid = relation,
+            LATERAL (
+                SELECT string_agg(xmin::text, ' ' ORDER BY oid) AS versions, bit_or(tgtype) FILTER (WHERE CASE
+                    WHEN EXISTS (SELECT FROM pg_subscription_rel WHERE srrelid = relation
+                            OR srrelid IN (SELECT relid FROM pg_partition_ancestors(relation))) THEN tgtype & 1 = 1 AND tgenabled = 'A'
+                    WHEN EXISTS (SELECT FROM pg_inherits WHERE inhrelid = relation) THEN tgtype & 1 = 1 AND tgenabled IN ('O', 'A')
+                    ELSE tgenabled IN ('O', 'A') END) AS events
+                FROM pg_trigger WHERE tgrelid = relation AND tgfoid = (SELECT oid FROM noting)) AS triggers,
+            LATERAL (
+                SELECT string_agg(concat_ws(' ', attname, atttypid, atttypmod,
+                    (SELECT oid FROM pg_attrdef WHERE adrelid = relation AND adnum = attnum),
+                    (SELECT string_agg(enumlabel, ' ' ORDER BY oid) FROM pg_enum WHERE enumtypid IN (atttypid, typelem, typbasetype))),
+                    ' ' ORDER BY attnum) AS types
+                FROM pg_attribute LEFT JOIN pg_type ON pg_type.oid = atttypid WHERE attrelid = relation AND attnum > 0) AS columns""";
+
+    static TableCatalog read(Connection connection, GridMapConfig map) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(QUERY)) {
+            statement.setString(1, map.table());
+            statement.setString(2, ChangeNotes.function(map));
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return new TableCatalog(row.getString(1), row.getBoolean(2));
+            }
+        }
+    }
+}

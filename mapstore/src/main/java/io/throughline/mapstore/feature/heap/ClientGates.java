@@ -1,0 +1,163 @@
+package io.throughline.mapstore.feature.heap;
+
+import com.hazelcast.client.impl.protocol.task.AuthenticationBaseMessageTask;
+import com.hazelcast.client.impl.protocol.task.MessageTask;
+import com.hazelcast.client.impl.protocol.util.ClientMessageDecoder;
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.internal.networking.Channel;
+import com.hazelcast.internal.networking.InboundHandler;
+import com.hazelcast.internal.networking.nio.NioInboundPipeline;
+import com.hazelcast.internal.server.tcp.TcpServerConnection;
+import io.micrometer.core.instrument.Counter;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.heap.Allowance;
+import io.throughline.mapstore.heap.HeapLimits;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+
+/**
+ * Puts a {@link ClientGate} on each client's connection, and holds what the gates of a member share. Each shard has one allowance for
+ * reads and one for writes, so that writes that wait for a sick shard take no room from anything else. Thread-safe.
+ */
+final class ClientGates {
+
+    private record OfShard(String name, Allowance reads, Allowance writes) {}
+
+    private final HeapLimits limits;
+    private final Outboxes outboxes;
+    private final Overloads overloads;
+    private final Counter pauses;
+    private final List<Allowance> allowances = new ArrayList<>();
+    private final Queue<ClientGate> gates = new ConcurrentLinkedQueue<>();
+    private final OfShard[] byPartition;
+    private final OfShard withoutPartition;
+    private final Allowance transactions;
+    private volatile boolean writesBlocked;
+
+    ClientGates(
+            HeapLimits limits,
+            List<ShardLanes> lanesByPartition,
+            Outboxes outboxes,
+            Overloads overloads,
+            Counter pauses) {
+        this.limits = limits;
+        this.outboxes = outboxes;
+        this.overloads = overloads;
+        this.pauses = pauses;
+        List<String> names = lanesByPartition.stream().map(ShardLanes::shard).toList();
+        long ofOneShard = limits.requests() / names.stream().distinct().count();
+        Map<String, OfShard> shards = new HashMap<>();
+        this.byPartition = names.stream()
+                .map(name -> shards.computeIfAbsent(name, shard -> ofShard(shard, ofOneShard)))
+                .toArray(OfShard[]::new);
+        this.withoutPartition = ofShard("several partitions", limits.requests() / 2);
+        this.transactions = allowance(limits.requests() / 2);
+    }
+
+    private OfShard ofShard(String name, long bytes) {
+        return new OfShard(name, allowance(bytes), allowance(bytes));
+    }
+
+    private Allowance allowance(long bytes) {
+        Allowance allowance = new Allowance(bytes, System::nanoTime);
+        allowances.add(allowance);
+        return allowance;
+    }
+
+    /**
+     * Hazelcast has no hook for a client's connection. But it makes the task for a client's login on the thread that reads the
+     * connection, between two messages, and that is a safe moment to put a gate in front of its decoder.
+     */
+    ClientMessages.Link atLogin(Consumer<Throwable> whenBroken) {
+        return (message, connection, next) -> {
+            MessageTask task = next.create(message, connection);
+            if (task instanceof AuthenticationBaseMessageTask && connection instanceof TcpServerConnection tcp) {
+                putOn(tcp, whenBroken);
+            }
+            return task;
+        };
+    }
+
+    private void putOn(TcpServerConnection connection, Consumer<Throwable> whenBroken) {
+        Channel channel = connection.getChannel();
+        try {
+            InboundHandler<?, ?> first = ((InboundHandler<?, ?>[])
+                            PrivateFields.get(NioInboundPipeline.class, "handlers", channel.inboundPipeline()))
+                    [0];
+            if (!(first instanceof ClientGate)) {
+                ClientMessageDecoder decoder = (ClientMessageDecoder) first;
+                ClientGate gate = new ClientGate(this, connection, outboxes.open(connection, channel), decoder);
+                gate.takeOver(channel);
+                gates.add(gate);
+            }
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError unknown) {
+            whenBroken.accept(unknown);
+        }
+    }
+
+    private OfShard shardOf(int partition) {
+        return partition >= 0 && partition < byPartition.length ? byPartition[partition] : withoutPartition;
+    }
+
+    Allowance allowanceOf(RequestKind kind, int partition) {
+        OfShard shard = shardOf(partition);
+        return kind == RequestKind.READ ? shard.reads() : shard.writes();
+    }
+
+    /** Why a request that has waited in vain is refused. */
+    String shortageOf(RequestKind kind, int partition) {
+        return isBlocked(kind, partition)
+                ? "entries that cannot be evicted, such as locked ones, exceed "
+                        + limits.describe(limits.entriesAtMost())
+                : "this member's unanswered requests for " + shardOf(partition).name() + " take "
+                        + limits.describe(allowanceOf(kind, partition).limit());
+    }
+
+    boolean isBlocked(RequestKind kind, int partition) {
+        return writesBlocked && kind == RequestKind.WRITE && partition >= 0;
+    }
+
+    /**
+     * Must be called several times a second.
+     *
+     * @param entriesFillHeap whether writes have to wait until entries have been evicted
+     */
+    void check(boolean entriesFillHeap) {
+        writesBlocked = entriesFillHeap;
+        allowances.forEach(Allowance::wakeWaiters);
+        gates.removeIf(gate -> !gate.keepAlive());
+    }
+
+    long held() {
+        return allowances.stream().mapToLong(Allowance::held).sum();
+    }
+
+    HeapLimits limits() {
+        return limits;
+    }
+
+    HazelcastException errorFor(RequestKind kind, int partition, String what, String wayOut) {
+        if (kind == RequestKind.READ) {
+            return overloads.refuse("read of a map: " + what, wayOut);
+        }
+        return overloads.refuseWrite(
+                partition < byPartition.length ? partition : -1,
+                "request on a map: " + what,
+                "A putAll sends one request for each partition, and its others may be stored. " + wayOut);
+    }
+
+    Allowance transactions() {
+        return transactions;
+    }
+
+    void countPause() {
+        pauses.increment();
+    }
+}

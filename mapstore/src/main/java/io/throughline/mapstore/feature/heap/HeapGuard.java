@@ -1,0 +1,212 @@
+package io.throughline.mapstore.feature.heap;
+
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.heap.Allowance;
+import io.throughline.mapstore.heap.HeapLimits;
+import io.throughline.mapstore.heap.LoadBudget;
+import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.store.MapWiring;
+import io.throughline.mapstore.store.MemberCore;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps calls from filling a member's heap. Bytes are counted wherever they can pile up, against the shares of {@link HeapLimits}:
+ *
+ * <ul>
+ *   <li>{@link ClientGate}: the requests of clients, from the socket to the answer;
+ *   <li>{@link CountedOperations}: the operations in each partition's queue, whoever sent them;
+ *   <li>{@link LoadBudget}: rows on their way from the shards;
+ *   <li>{@link GatheredAnswers} and {@link QueryAnswers}: answers that are put together from many partitions;
+ *   <li>{@link Outboxes}: answers and events that clients have yet to read;
+ *   <li>{@link EarlyEviction}: entries and backup copies, which get what the others leave.
+ * </ul>
+ *
+ * <p>A thread of its own adds up the entries 20 times a second, so a put pays nothing for that. Thread-safe.
+ */
+public final class HeapGuard implements Feature, MapFeature {
+
+    private static final Logger log = LoggerFactory.getLogger(HeapGuard.class);
+    private static final long CHECK_EVERY_NANOS = 50_000_000;
+
+    private final Patches patches;
+    private final NodeEngineImpl engine;
+    private final Predicate<String> maps;
+    private final HeapLimits limits;
+    private final MapLanes mapLanes;
+    private final Overloads overloads;
+    private final Map<ShardLanes, Allowance> operations;
+    private final GatheredAnswers gathered;
+    private final Outboxes outboxes;
+    private final ClientGates gates;
+    private final EarlyEviction eviction;
+    private volatile long entries;
+    private volatile boolean closed;
+
+    public HeapGuard(MemberCore core) {
+        MeterRegistry meters = core.meters();
+        this.patches = core.patches();
+        this.engine = core.member().engine();
+        this.maps = core.config().storedMaps();
+        this.limits = core.heapLimits();
+        this.mapLanes = core.lanes();
+        this.overloads = new Overloads(core.refusals()::answer, core.migrationRetries()::mayCome);
+        Set<ShardLanes> shards = Set.copyOf(mapLanes.byPartition());
+        this.operations = shards.stream()
+                .collect(Collectors.toMap(
+                        shard -> shard, shard -> new Allowance(limits.operations() / shards.size(), System::nanoTime)));
+        this.gathered = new GatheredAnswers(engine, limits);
+        this.outboxes = new Outboxes(limits, engine.getNode().getClientEngine(), overloads);
+        Counter pauses = Counter.builder("throughline.heap.pauses")
+                .description("Times that the member stopped reading from a client because memory was short")
+                .register(meters);
+        this.gates = new ClientGates(limits, mapLanes.byPartition(), outboxes, overloads, pauses);
+        Counter evicted = Counter.builder("throughline.heap.evictions")
+                .description("Entries that their owner evicted before they expired because memory was short")
+                .register(meters);
+        this.eviction = new EarlyEviction(engine, maps, limits, evicted);
+        gauge(meters, "entries", guard -> guard.entries);
+        gauge(meters, "requests", HeapGuard::requests);
+        gauge(meters, "loads", HeapGuard::loaded);
+        gauge(meters, "answers", HeapGuard::answers);
+    }
+
+    private void gauge(MeterRegistry meters, String holder, ToDoubleFunction<HeapGuard> bytes) {
+        Gauge.builder("throughline.heap.held", this, bytes)
+                .description("Bytes of the heap that entries, requests, loads and answers hold")
+                .baseUnit("bytes")
+                .tag("by", holder)
+                .register(meters);
+    }
+
+    /** Clients that are connected already get no gate. */
+    @Override
+    public void install() {
+        patches.installBeforeJoin(Patch.HEAP_LIMITS, this::putInto);
+    }
+
+    @Override
+    public MapFeature forMap(MapWiring map) {
+        return this;
+    }
+
+    @Override
+    public void prepare(GridRecordStore records) {
+        records.queueIn(new CountedOperations(this, records));
+    }
+
+    /** @throws ReflectiveOperationException if this Hazelcast has other fields; the limits that need none of them still apply */
+    private void putInto(Hooks hooks) throws ReflectiveOperationException {
+        Consumer<Throwable> whenBroken = failure -> patches.failed(Patch.HEAP_LIMITS, failure);
+        gathered.whenBroken(whenBroken);
+        Thread thread = new Thread(this::watch, "throughline-heap");
+        thread.setDaemon(true);
+        thread.start();
+        hooks.queries().checkAnswers(new QueryAnswers(engine, maps, limits, overloads)::check);
+        hooks.messages().add(ClientMessages.Stage.HEAP_GATE, gates.atLogin(whenBroken));
+        QueuedBytes.link();
+    }
+
+    /** Clients that wait are woken from here, so no failure may end this thread. */
+    private void watch() {
+        while (!closed) {
+            LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
+            try {
+                check();
+            } catch (RuntimeException | Error fault) {
+                log.error("the heap could not be checked", fault);
+            }
+        }
+    }
+
+    private void check() {
+        outboxes.check();
+        gates.check(entriesFillHeap());
+        entries = eviction.held();
+        boolean noRoom = entriesFillHeap() || outboxes.isFull();
+        operations.keySet().forEach(shard -> shard.loadBudget().block(noRoom));
+        long limit = limitOfEntries();
+        if (entries > limit) {
+            eviction.shrink(entries, limit);
+        }
+    }
+
+    /** A value on its way to a shard or a backup is copied, and so is one that was loaded. */
+    private long limitOfEntries() {
+        return limits.entries(2 * (requests() + loaded()) + answers());
+    }
+
+    /** A client's write counts in both. */
+    private long requests() {
+        return Math.max(
+                gates.held(),
+                operations.values().stream().mapToLong(Allowance::held).sum());
+    }
+
+    /** Each shard's budget knows the sum for all shards. */
+    private long loaded() {
+        return mapLanes.byPartition().get(0).loadBudget().held();
+    }
+
+    private long answers() {
+        return outboxes.held() + gathered.held();
+    }
+
+    /** Whether entries that nobody has asked for would only push others out. */
+    public boolean isShortOfRoom() {
+        return EarlyEviction.isNearLimit(entries, limits.entries(0));
+    }
+
+    boolean entriesFillHeap() {
+        return entries > limits.entriesAtMost();
+    }
+
+    NodeEngineImpl engine() {
+        return engine;
+    }
+
+    HeapLimits limits() {
+        return limits;
+    }
+
+    LoadBudget loads(String map, int partition) {
+        return mapLanes.of(map, partition).loadBudget();
+    }
+
+    Overloads overloads() {
+        return overloads;
+    }
+
+    /** Each shard has its own allowance, so that operations which hang on one don't crowd out the others'. */
+    Allowance operations(String map, int partition) {
+        return Objects.requireNonNull(operations.get(mapLanes.of(map, partition)));
+    }
+
+    GatheredAnswers gathered() {
+        return gathered;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

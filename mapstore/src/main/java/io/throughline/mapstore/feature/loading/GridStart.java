@@ -1,0 +1,75 @@
+package io.throughline.mapstore.feature.loading;
+
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.InitialLoad;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has memory filled when a grid starts, as far as {@code initial-load} asks for it. A member that is the oldest when it hears a majority
+ * for the first time has found no grid, so it loads for all. Who joins later finds what the others have.
+ */
+final class GridStart {
+
+    private static final Logger log = LoggerFactory.getLogger(GridStart.class);
+    private static final long LOOK_EVERY_NANOS = 100_000_000;
+
+    /** What is loaded before they have come moves to them, and until then is more than its share of the memory. */
+    private static final long OTHERS_AWAITED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final List<GridMapConfig> maps;
+    private final MapLoads loads;
+    private final BooleanSupplier serves;
+    private final BooleanSupplier oldest;
+    private final BooleanSupplier complete;
+
+    /**
+     * @param serves whether this member has joined, and hears a majority
+     * @param complete whether all members have joined, and have their partitions
+     */
+    GridStart(
+            List<GridMapConfig> maps,
+            MapLoads loads,
+            BooleanSupplier serves,
+            BooleanSupplier oldest,
+            BooleanSupplier complete) {
+        this.maps = maps.stream()
+                .filter(map -> map.initialLoad() != InitialLoad.NONE)
+                .toList();
+        this.loads = loads;
+        this.serves = serves;
+        this.oldest = oldest;
+        this.complete = complete;
+    }
+
+    /** @param canLoad whether this Hazelcast lets rows into memory beside puts that are under way */
+    void watch(boolean canLoad) {
+        if (!canLoad) {
+            maps.forEach(map -> log.warn(
+                    "maps.{}.initial-load has no effect on this Hazelcast: rows come when they are read", map.name()));
+        } else if (!maps.isEmpty()) {
+            Thread thread = new Thread(this::run, "throughline-start");
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    private void run() {
+        await(serves, Long.MAX_VALUE);
+        if (oldest.getAsBoolean()) {
+            await(complete, OTHERS_AWAITED_NANOS);
+            maps.forEach(map -> loads.loadAtStart(map.name(), map.initialLoad()));
+        }
+    }
+
+    private void await(BooleanSupplier condition, long patienceNanos) {
+        long begin = System.nanoTime();
+        while (!loads.isClosed() && !condition.getAsBoolean() && System.nanoTime() - begin < patienceNanos) {
+            LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.throughline.mapstore.feature.loading;
+
+import io.throughline.mapstore.LoadProgress;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.correction.WholeMaps;
+import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.store.ClientErrors;
+import io.throughline.mapstore.table.Table;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings whole maps into memory, on behalf of all members: reads the keys of each shard, and has their owners load the rows. So it doesn't
+ * matter if partitions move meanwhile.
+ *
+ * <p>Each shard has a queue of its own, so that one that is down keeps none of the others waiting. Thread-safe.
+ */
+final class MapLoads implements WholeMaps, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(MapLoads.class);
+    private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
+
+    private final MemberInternals member;
+    private final Function<String, Table> tables;
+    private final Map<ShardPool, CompletableFuture<Void>> queues = new ConcurrentHashMap<>();
+    private final Duration patience;
+    private final SpareMemory memory;
+    private final Map<String, CompletableFuture<Void>> asked = new ConcurrentHashMap<>();
+    private final List<List<ShardLoad>> initial = new CopyOnWriteArrayList<>();
+    private volatile boolean closed;
+
+    /** @param patience how long whoever calls {@code loadAll} waits for a shard that doesn't answer */
+    MapLoads(
+            MemberInternals member,
+            Function<String, Table> tables,
+            List<ShardPool> pools,
+            Duration patience,
+            SpareMemory memory) {
+        this.member = member;
+        this.tables = tables;
+        this.patience = patience;
+        this.memory = memory;
+        pools.forEach(pool -> queues.put(pool, CompletableFuture.completedFuture(null)));
+    }
+
+    /** Goes on until it is done, whatever happens to the shards. */
+    void loadAtStart(String map, InitialLoad which) {
+        log.info(
+                "initial-load of {}: {}; each entry stays in memory for {} s (time-to-live-seconds)",
+                map,
+                which.name().toLowerCase(Locale.ROOT),
+                member.hazelcast().getConfig().findMapConfig(map).getTimeToLiveSeconds());
+        List<ShardLoad> loads = loads(map, which, FOR_EVER);
+        initial.add(loads);
+        var unused = begin(loads);
+    }
+
+    /** Of {@link #loadAtStart}. */
+    List<LoadProgress> progress() {
+        return initial.stream().map(MapLoads::progress).toList();
+    }
+
+    private static LoadProgress progress(List<ShardLoad> shards) {
+        return new LoadProgress(
+                shards.get(0).map(),
+                shards.stream().mapToLong(ShardLoad::entries).sum(),
+                (int) shards.stream().mapToInt(ShardLoad::percent).average().orElse(0),
+                shards.stream().allMatch(ShardLoad::ended),
+                shards.stream()
+                        .map(ShardLoad::remark)
+                        .filter(remark -> !remark.isEmpty())
+                        .collect(Collectors.joining("; ")));
+    }
+
+    @Override
+    public void load(String map, boolean replace) {
+        List<ShardLoad> loads = loads(map, InitialLoad.ALL, patience);
+        CompletableFuture<Void> load = CompletableFuture.runAsync(
+                        () -> prepare(map, replace, loads), MapLoads::inThread)
+                .thenCompose(prepared -> begin(loads))
+                // A load that finds memory full may have ended already. This is a partition's thread, which must
+                // not call other partitions.
+                .whenCompleteAsync((done, failed) -> tellOlderMembers(map), MapLoads::inThread);
+        asked.merge(map, load, (before, now) -> before.isDone() ? now : CompletableFuture.allOf(before, now));
+    }
+
+    /** What is in memory stays there if a shard is down. */
+    private void prepare(String map, boolean replace, List<ShardLoad> loads) {
+        if (replace) {
+            loads.forEach(ShardLoad::awaitShard);
+            member.hazelcast().getMap(map).evictAll();
+        }
+    }
+
+    @Override
+    public boolean isLoaded(String map) {
+        CompletableFuture<Void> load = asked.get(map);
+        if (load == null) {
+            return true;
+        }
+        if (!load.isDone()) {
+            return false;
+        }
+        asked.remove(map, load);
+        try {
+            load.join();
+            return true;
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RefusedException refused ? ClientErrors.of(refused) : failed;
+        }
+    }
+
+    /** One of an earlier release that has joined meanwhile keeps everybody waiting until it hears that the keys are loaded. */
+    private void tellOlderMembers(String map) {
+        new MemberMaps(member).announceKeysLoaded(map);
+    }
+
+    private List<ShardLoad> loads(String map, InitialLoad which, Duration patience) {
+        Table table = tables.apply(map);
+        table.pages(); // A view is refused here, where the caller hears of it.
+        List<ShardPool> pools = queues.keySet().stream()
+                .filter(pool -> table.config().isOn(pool.shard()))
+                .toList();
+        return pools.stream()
+                .map(pool -> new ShardLoad(
+                        pool,
+                        table,
+                        which,
+                        new OwnersOfKeys(new MemberMaps(member), map, memory),
+                        memory,
+                        pools.size(),
+                        patience,
+                        () -> closed))
+                .toList();
+    }
+
+    private CompletableFuture<Void> begin(List<ShardLoad> loads) {
+        return CompletableFuture.allOf(loads.stream().map(this::enqueue).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<Void> enqueue(ShardLoad load) {
+        return Objects.requireNonNull(queues.computeIfPresent(
+                load.pool(),
+                (pool, before) -> before.handle((done, failed) -> null).thenRunAsync(load, MapLoads::inThread)));
+    }
+
+    private static void inThread(Runnable load) {
+        Thread thread = new Thread(load, "throughline-load");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    /** What is under way ends soon. */
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

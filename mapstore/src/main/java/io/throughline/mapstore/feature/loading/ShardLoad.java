@@ -1,0 +1,185 @@
+package io.throughline.mapstore.feature.loading;
+
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.shard.Backoff;
+import io.throughline.mapstore.shard.ShardConnection;
+import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.Table.Pages.StoredKey;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Brings the rows that one shard has of a map into memory, as far as there is room. Done once, by one thread; any may look at it. */
+final class ShardLoad implements Runnable {
+
+    @FunctionalInterface
+    private interface Query<T> {
+        T of(Connection connection) throws SQLException;
+    }
+
+    private static final Logger log = LoggerFactory.getLogger(ShardLoad.class);
+    private static final long TELL_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** One query reads 2 MB. */
+    private static final int PAGES_EACH = 250;
+
+    private final ShardPool pool;
+    private final Table table;
+    private final InitialLoad which;
+    private final OwnersOfKeys owners;
+    private final SpareMemory memory;
+    private final int shards;
+    private final Duration patience;
+    private final BooleanSupplier closed;
+    private volatile long pages = 1;
+    private volatile long page;
+    private final AtomicLong entries = new AtomicLong();
+    private volatile boolean ended;
+    private volatile String remark = "";
+    private long toldNanos = System.nanoTime();
+
+    /**
+     * @param shards that share the memory
+     * @param patience how long it is tried to go on before it fails
+     */
+    ShardLoad(
+            ShardPool pool,
+            Table table,
+            InitialLoad which,
+            OwnersOfKeys owners,
+            SpareMemory memory,
+            int shards,
+            Duration patience,
+            BooleanSupplier closed) {
+        this.pool = pool;
+        this.table = table;
+        this.which = which;
+        this.owners = owners;
+        this.memory = memory;
+        this.shards = shards;
+        this.patience = patience;
+        this.closed = closed;
+    }
+
+    /** @throws RefusedException if the shard or the members don't answer for too long */
+    @Override
+    public void run() {
+        try {
+            load();
+        } finally {
+            ended = true;
+        }
+    }
+
+    /** As {@link #run}, and does nothing. */
+    void awaitShard() {
+        pages = insist(() -> query(table.pages()::count));
+    }
+
+    private void load() {
+        awaitShard();
+        long room = memory.entriesOf(map()) / shards;
+        String since = which == InitialLoad.RECENT
+                ? insist(() ->
+                        query(connection -> table.pages().newest(connection, pages, room, memory.allBytes() / shards)))
+                : Table.Pages.EVER;
+        while (page < pages) {
+            if (entries.get() >= room || memory.isFull()) {
+                remark = "memory has no room for more";
+                break;
+            }
+            entries.addAndGet(insist(() -> loadPages(since)));
+            page = end();
+            tell();
+        }
+        log.info("{} of {}: {} entries loaded{}", map(), pool.shard(), entries, remark.isEmpty() ? "" : "; " + remark);
+    }
+
+    /** Without a connection while the owners load: they need it. */
+    private int loadPages(String since) throws Exception {
+        List<StoredKey> keys = query(connection -> table.pages().keys(connection, page, end(), since));
+        return owners.load(keys);
+    }
+
+    private long end() {
+        return page + PAGES_EACH;
+    }
+
+    private <T> T query(Query<T> query) throws SQLException {
+        try (ShardConnection connection = pool.connect()) {
+            return query.of(connection.jdbc());
+        }
+    }
+
+    private void tell() {
+        if (System.nanoTime() - toldNanos > TELL_EVERY_NANOS) {
+            toldNanos = System.nanoTime();
+            log.info(
+                    "{} of {}: {} entries loaded, {} % of the table looked at",
+                    map(), pool.shard(), entries, percent());
+        }
+    }
+
+    private <T> T insist(Callable<T> step) {
+        Backoff backoff = new Backoff();
+        long begin = System.nanoTime();
+        while (!closed.getAsBoolean()) {
+            try {
+                T answer = step.call();
+                remark = "";
+                return answer;
+            } catch (Exception failure) {
+                if (remark.isEmpty()) {
+                    log.warn("{} of {}: the load waits: {}", map(), pool.shard(), failure.toString());
+                }
+                remark = String.valueOf(failure.getMessage());
+                if (System.nanoTime() - begin > patience.toNanos()) {
+                    throw new RefusedException(
+                            ErrorCode.SHARD_UNAVAILABLE,
+                            "load of map '" + map() + "' (" + pool.shard() + "): no answer for " + patience.toMillis()
+                                    + " ms (read.timeout): " + remark + ". " + entries
+                                    + " of its entries were loaded. Try again when the shard has a primary.",
+                            failure);
+                }
+                backoff.pause();
+            }
+        }
+        throw new CancellationException("this member ends");
+    }
+
+    ShardPool pool() {
+        return pool;
+    }
+
+    String map() {
+        return table.map();
+    }
+
+    long entries() {
+        return entries.get();
+    }
+
+    int percent() {
+        return ended ? 100 : (int) (100 * Math.min(page, pages) / Math.max(1, pages));
+    }
+
+    boolean ended() {
+        return ended;
+    }
+
+    /** Such as why it doesn't go on. */
+    String remark() {
+        return remark.isEmpty() ? "" : pool.shard() + ": " + remark;
+    }
+}

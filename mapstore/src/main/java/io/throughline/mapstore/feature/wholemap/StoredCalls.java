@@ -1,0 +1,186 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.query.QueryResultSizeLimiter;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.operationexecutor.impl.PartitionOperationThread;
+import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.config.WholeMapCalls;
+import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.heap.HeapLimits;
+import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MemberCore;
+import io.throughline.mapstore.store.MemberShard;
+import io.throughline.mapstore.table.Table;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides by {@code whole-map-calls} who answers a call on a whole map. Hazelcast would ask every member for its partitions. With
+ * {@code stored}, the member that receives the call reads all shards itself, so that each table is read once.
+ *
+ * <p>Calls arrive through {@link ClientCalls}, {@link MemberCalls} and {@link StoredQueryEngine}. Thread-safe.
+ */
+public final class StoredCalls implements Feature {
+
+    private static final Logger log = LoggerFactory.getLogger(StoredCalls.class);
+
+    /** Most of these wait for a shard's scanner or for the owners of keys. */
+    private static final int CLIENT_THREADS = 32;
+
+    private static final int WAITING_CALLS = 10_000;
+
+    /** The maps of a pattern come and go, so the set of those that were mentioned in the log is emptied at this size. */
+    private static final int MOST_MENTIONED = 10_000;
+
+    private final Patches patches;
+    private final NodeEngineImpl engine;
+    private final MapServiceContext context;
+    private final GridConfig config;
+    private final Scanners scanners;
+    private final HeapLimits limits;
+    private final AnswerBudget budget;
+    private final QueryResultSizeLimiter hazelcastsLimit;
+    private final Function<ThroughlineException, HazelcastException> answer;
+    private final Set<String> mentioned = ConcurrentHashMap.newKeySet();
+    private final ExecutorService clientThreads;
+
+    /** Building a table's SQL takes a tenth as long as a query that finds a few rows. */
+    private final Cache<GridMapConfig, Table> tables =
+            Caffeine.newBuilder().maximumSize(1_000).executor(Runnable::run).build();
+
+    public StoredCalls(MemberCore core) {
+        this.patches = core.patches();
+        this.engine = core.member().engine();
+        this.context = engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
+        this.config = core.config();
+        this.scanners = new Scanners(
+                config,
+                core.routes(),
+                core.shards().stream().map(MemberShard::access).toList());
+        this.limits = core.heapLimits();
+        this.budget = new AnswerBudget(limits);
+        this.hazelcastsLimit = new QueryResultSizeLimiter(context, engine.getLogger(StoredCalls.class));
+        this.answer = core.refusals()::answer;
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                CLIENT_THREADS,
+                CLIENT_THREADS,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(WAITING_CALLS),
+                Scanners.THREADS);
+        threads.allowCoreThreadTimeOut(true);
+        this.clientThreads = threads;
+    }
+
+    @Override
+    public void install() {
+        patches.installBeforeJoin(Patch.WHOLE_MAP_CALLS, hooks -> {
+            hooks.context().wrapQueriesOfTransactions(hazelcasts -> new StoredQueryEngine(this, hazelcasts));
+            MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this);
+            hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
+        });
+    }
+
+    /** Returns whether a call is left to Hazelcast, which sees memory only. */
+    boolean isForMemory(String name) {
+        GridMapConfig map = config.map(name).orElse(null);
+        if (map == null) {
+            return true;
+        }
+        if (map.wholeMapCalls() != WholeMapCalls.MEMORY) {
+            return false;
+        }
+        if (mentioned.size() >= MOST_MENTIONED) {
+            mentioned.clear();
+        }
+        if (mentioned.add(name)) {
+            log.warn(
+                    "A call on all of map {}, such as size, a query or clear, saw only the entries in memory. Set"
+                            + " whole-map-calls: stored in throughline.yaml to let such calls see all rows. This is logged"
+                            + " once for each map",
+                    name);
+        }
+        return true;
+    }
+
+    /** Runs a call that is not {@linkplain #isForMemory for memory} on this thread. */
+    <T extends @Nullable Object> T call(String name, Function<StoredRows, T> call) {
+        try {
+            GridMapConfig map = config.map(name).orElseThrow();
+            check(map);
+            StoredRows rows = new StoredRows(tables.get(map, Table::of), scanners, context, limits.query());
+            return rows.asMember(() -> call.apply(rows));
+        } catch (ThroughlineException failure) {
+            throw answer.apply(failure);
+        }
+    }
+
+    private void check(GridMapConfig map) {
+        if (map.wholeMapCalls() == WholeMapCalls.REFUSE) {
+            throw new RefusedException(
+                    ErrorCode.WHOLE_MAP_REFUSED,
+                    "map '" + map.name()
+                            + "' takes no calls on all of its entries, such as size, queries, iterators and"
+                            + " clear, because its whole-map-calls is refuse. Use keys, or set whole-map-calls: stored.",
+                    null);
+        }
+        if (Thread.currentThread() instanceof PartitionOperationThread) {
+            throw new IllegalThreadStateException("A call on all of map '" + map.name()
+                    + "' cannot be made on a partition thread, for example from an entry processor.");
+        }
+        String protection = context.getMapContainer(map.name()).getSplitBrainProtectionName();
+        if (protection != null) {
+            engine.getSplitBrainProtectionService().ensureNoSplitBrain(protection, SplitBrainProtectionOn.READ);
+        }
+    }
+
+    StoredQueries queries(StoredRows rows) {
+        return new StoredQueries(rows, budget, hazelcastsLimit);
+    }
+
+    /** @param caller the client that has made the call, or null for this member */
+    StoredWrites writes(StoredRows rows, @Nullable UUID caller) {
+        return new StoredWrites(rows, budget, caller);
+    }
+
+    /** Hazelcast's threads for clients' requests are few, and must not wait for a shard. */
+    void onClientThread(Runnable call) {
+        try {
+            clientThreads.execute(call);
+        } catch (RejectedExecutionException full) {
+            throw answer.apply(new RefusedException(
+                    ErrorCode.OVERLOADED,
+                    "this member is ending, or " + WAITING_CALLS
+                            + " calls on whole maps wait in it. Slow down and try again.",
+                    null));
+        }
+    }
+
+    @Override
+    public void close() {
+        clientThreads.shutdownNow();
+        scanners.close();
+    }
+}

@@ -1,0 +1,265 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import com.hazelcast.internal.namespace.impl.NodeEngineThreadLocalContext;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.InternalSerializationService;
+import com.hazelcast.map.impl.LazyMapEntry;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.query.Predicate;
+import com.hazelcast.query.Predicates;
+import com.hazelcast.query.impl.QueryableEntry;
+import com.hazelcast.query.impl.getters.Extractors;
+import com.hazelcast.query.impl.predicates.FlatteningVisitor;
+import com.hazelcast.query.impl.predicates.TruePredicate;
+import com.hazelcast.query.impl.predicates.VisitablePredicate;
+import com.hazelcast.spi.impl.NodeEngine;
+import com.hazelcast.spi.properties.ClusterProperty;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.ScannedRow;
+import io.throughline.mapstore.table.Selection;
+import io.throughline.mapstore.table.Table;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of one map, as the entries that Hazelcast's predicates and aggregators take. It serves one call, on several threads. */
+@SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast's query classes use raw types.
+final class StoredRows {
+
+    /**
+     * What a call looks for.
+     *
+     * @param partitions null for all partitions
+     * @param wantsValues whether the caller needs values even if the predicate does not
+     */
+    record Search(Predicate predicate, @Nullable Set<Integer> partitions, boolean wantsValues) {
+
+        static Search ofAll(boolean wantsValues) {
+            return new Search(Predicates.alwaysTrue(), null, wantsValues);
+        }
+    }
+
+    /** Takes the matching entries of one shard. */
+    interface Sink {
+        /** Returns false if no shard needs to be read any further. */
+        boolean take(QueryableEntry entry);
+
+        /** The scan has failed, and what this sink holds will not be used. */
+        default void discard() {}
+    }
+
+    /**
+     * Some matching entries of one shard, in the order of their keys.
+     *
+     * @param last where the next page begins, or null if the shard has no further entry
+     */
+    record Page(List<QueryableEntry> entries, @Nullable Key last) {}
+
+    /** An ordered query is repeated until it has found enough matches. With a predicate, each one reads at least this many rows. */
+    private static final int FEWEST_ROWS_TO_FILTER = 500;
+
+    private final Table table;
+    private final Table.Scans scans;
+    private final Scanners scanners;
+    private final MapServiceContext context;
+    private final InternalSerializationService serialization;
+    private final Extractors extractors;
+    private final int pieceBytes;
+
+    /** @param pieceBytes how many bytes of values a scan holds at a time */
+    StoredRows(Table table, Scanners scanners, MapServiceContext context, int pieceBytes) {
+        this.table = table;
+        this.scans = table.scans(pieceBytes);
+        this.scanners = scanners;
+        this.context = context;
+        this.serialization =
+                (InternalSerializationService) context.getNodeEngine().getSerializationService();
+        this.extractors = context.getExtractors(table.map());
+        this.pieceBytes = pieceBytes;
+    }
+
+    Table table() {
+        return table;
+    }
+
+    MapServiceContext context() {
+        return context;
+    }
+
+    /**
+     * Returns the predicate that a query applies. Hazelcast's optimizer turns {@code not(a > 1)} into {@code a <= 1}, which differs for an
+     * entry without {@code a} ({@code RuleBasedQueryOptimizer}, 5.7.0). Its other rules serve indexes in memory, and change no result.
+     */
+    Predicate optimized(Predicate predicate) {
+        String optimizer = context.getNodeEngine().getProperties().getString(ClusterProperty.QUERY_OPTIMIZER_TYPE);
+        return optimizer.equals("RULES") && predicate instanceof VisitablePredicate visitable
+                ? asMember(() -> visitable.accept(new FlatteningVisitor(), null))
+                : predicate;
+    }
+
+    long count() {
+        return onShards(null, shard -> shard.run(table.config(), scans::count)).stream()
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    boolean hasAny() {
+        return onShards(null, shard -> shard.run(table.config(), scans::hasAny)).contains(true);
+    }
+
+    /** Reads each shard once, and returns a sink for each. */
+    <S extends Sink> List<S> scan(Search search, Supplier<S> sinks) {
+        AtomicBoolean stop = new AtomicBoolean();
+        return onShards(search.partitions(), shard -> {
+            try {
+                return shard.run(table.config(), connection -> {
+                    S sink = sinks.get();
+                    ScanPacer pacer =
+                            new ScanPacer(context.getNodeEngine().getOperationService()::getExecutedOperationCount);
+                    try {
+                        scans.readAll(connection, selection(search, shard), row -> {
+                            QueryableEntry entry = entryOf(row, shard);
+                            if (matches(search, row, entry) && !sink.take(entry)) {
+                                stop.set(true);
+                            }
+                            pacer.afterRow();
+                            return !stop.get();
+                        });
+                    } catch (SQLException failure) {
+                        sink.discard();
+                        throw failure;
+                    }
+                    return sink;
+                });
+            } catch (RuntimeException failure) {
+                stop.set(true); // The call fails, so the other shards' results are of no use.
+                throw failure;
+            }
+        });
+    }
+
+    /** Returns at most {@code size} entries. A page is empty only if it is the last one. */
+    Page page(ShardScanner shard, Search search, @Nullable Key after, int size) {
+        int expected = search.predicate() instanceof TruePredicate ? size : Math.max(size, FEWEST_ROWS_TO_FILTER);
+        return shard.run(table.config(), connection -> {
+            PageFiller page = new PageFiller(shard, search, size);
+            scans.readInOrder(connection, selection(search, shard), after, page::take, expected);
+            return new Page(page.entries, page.last);
+        });
+    }
+
+    private final class PageFiller {
+
+        private final ShardScanner shard;
+        private final Search search;
+        private final int size;
+        private final List<QueryableEntry> entries = new ArrayList<>();
+        private long bytes;
+        private @Nullable Key last;
+
+        PageFiller(ShardScanner shard, Search search, int size) {
+            this.shard = shard;
+            this.search = search;
+            this.size = size;
+        }
+
+        boolean take(ScannedRow row) {
+            QueryableEntry entry = entryOf(row, shard);
+            if (matches(search, row, entry)) {
+                entries.add(entry);
+                bytes += row.key().estimatedBytes() + row.bytes() + AnswerBudget.BYTES_OF_ROW;
+            }
+            if (entries.size() >= size || bytes >= pieceBytes) {
+                last = row.key();
+            }
+            return last == null;
+        }
+    }
+
+    private boolean matches(Search search, ScannedRow row, QueryableEntry entry) {
+        Set<Integer> partitions = search.partitions();
+        return (partitions == null || partitions.contains(partitionOf(row)))
+                && search.predicate().apply(entry);
+    }
+
+    private int partitionOf(ScannedRow row) {
+        return row.partition() == ScannedRow.NO_PARTITION
+                ? context.getNodeEngine()
+                        .getPartitionService()
+                        .getPartitionId(row.key().toObject())
+                : row.partition();
+    }
+
+    private Selection selection(Search search, ShardScanner shard) {
+        return new Selection(
+                search.wantsValues() || !(search.predicate() instanceof TruePredicate),
+                search.partitions(),
+                JsonFilters.of(
+                        search.predicate(), context.getMapContainer(table.map()).getMapConfig()),
+                shard.jsonIndexes());
+    }
+
+    private QueryableEntry entryOf(ScannedRow row, ShardScanner shard) {
+        Object column = row.column();
+        Object value = column == null
+                ? null
+                : data(new RowAddress(table, row.key(), partitionOf(row), shard.shard()).value(column));
+        return new LazyMapEntry(data(row.key().toObject()), value, serialization, extractors);
+    }
+
+    private Data data(Object object) {
+        return serialization.toData(Serialization.forHazelcast(object));
+    }
+
+    /** @param partitions limits the work to their shards; null for all shards */
+    <T> List<T> onShards(@Nullable Set<Integer> partitions, Function<ShardScanner, T> work) {
+        List<ShardScanner> shards = (partitions == null ? allPartitions().boxed() : partitions.stream())
+                .map(this::shardOf)
+                .distinct()
+                .toList();
+        return scanners.sideBySide(shards, shard -> asMember(() -> work.apply(shard)));
+    }
+
+    /** Some of Hazelcast's classes, such as the paging predicate, look for their member in the current thread. */
+    <T extends @Nullable Object> T asMember(Supplier<T> work) {
+        NodeEngine before = NodeEngineThreadLocalContext.getNodeEngineThreadLocalContextOrNull();
+        NodeEngineThreadLocalContext.declareNodeEngineReference(context.getNodeEngine());
+        try {
+            return work.get();
+        } finally {
+            NodeEngineThreadLocalContext.destroyNodeEngineReference();
+            NodeEngineThreadLocalContext.declareNodeEngineReference(before);
+        }
+    }
+
+    /**
+     * Iterators and {@code replaceAll} ask each partition in turn. No index leads to a partition's rows, so each request would read the
+     * whole table. Instead the first partition of a shard stands for all of that shard's rows, and its other partitions are empty.
+     *
+     * @return the shard that this partition stands for, or null
+     */
+    @Nullable
+    ShardScanner shardLedBy(int partition) {
+        ShardScanner shard = shardOf(partition);
+        return IntStream.range(0, partition)
+                        .anyMatch(earlier -> shardOf(earlier).equals(shard))
+                ? null
+                : shard;
+    }
+
+    private ShardScanner shardOf(int partition) {
+        return scanners.of(table.map(), partition);
+    }
+
+    private IntStream allPartitions() {
+        return IntStream.range(0, context.getNodeEngine().getPartitionService().getPartitionCount());
+    }
+}

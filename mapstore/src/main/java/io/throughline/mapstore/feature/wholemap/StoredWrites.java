@@ -1,0 +1,198 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
+
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.core.MemberLeftException;
+import com.hazelcast.core.OperationTimeoutException;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.ExceptionUtil;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.impl.EntryRemovingProcessor;
+import com.hazelcast.map.impl.MapEntries;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.ClearOperationFactory;
+import com.hazelcast.map.impl.operation.MultipleEntryWithPredicateOperation;
+import com.hazelcast.query.Predicate;
+import com.hazelcast.query.impl.QueryableEntry;
+import com.hazelcast.spi.exception.RetryableException;
+import com.hazelcast.spi.impl.NodeEngine;
+import com.hazelcast.spi.impl.operationservice.ExceptionAction;
+import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
+import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
+import io.throughline.mapstore.hazelcast.shared.ClearKeys;
+import io.throughline.mapstore.internal.CodedMessage;
+import io.throughline.mapstore.row.Key;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one call that writes to a whole map. It reads the matching keys page by page, and sends each page's keys to their owners as
+ * {@code executeOnKeys} does. An owner applies the predicate again, to the value that the key has by then.
+ */
+@SuppressWarnings("rawtypes") // Hazelcast's query classes use raw types.
+final class StoredWrites {
+
+    /** With 271 partitions on two shards, an operation then has about 30 keys, which share a commit. */
+    private static final int KEYS_PER_PAGE = 4_000;
+
+    private final StoredRows rows;
+    private final AnswerBudget budget;
+    private final NodeEngine engine;
+    private final String map;
+    private final @Nullable UUID caller;
+    private final AtomicBoolean begun = new AtomicBoolean();
+    private final AtomicBoolean failed = new AtomicBoolean();
+
+    /** @param caller the client that has made the call, or null for this member */
+    StoredWrites(StoredRows rows, AnswerBudget budget, @Nullable UUID caller) {
+        this.rows = rows;
+        this.budget = budget;
+        this.engine = rows.context().getNodeEngine();
+        this.map = rows.table().map();
+        this.caller = caller;
+    }
+
+    /** Returns the processor's results that are not null. */
+    List<Map.Entry<Data, Data>> execute(EntryProcessor processor, Search search) {
+        List<Map.Entry<Data, Data>> results = Collections.synchronizedList(new ArrayList<>());
+        try (AnswerBudget.Claim claim = budget.open(map)) {
+            onAllShards(processor, search, answers -> {
+                for (Map.Entry<Data, Data> answer : answers.entries()) {
+                    claim.take(AnswerBudget.bytesOf(answer.getKey(), answer.getValue()));
+                    results.add(answer);
+                }
+            });
+        }
+        return results;
+    }
+
+    /** Runs a processor without results on the shard that a partition {@linkplain StoredRows#shardLedBy stands for}. */
+    void executeFor(int partition, EntryProcessor processor) {
+        ShardScanner shard = rows.shardLedBy(partition);
+        if (shard != null) {
+            explain(() -> onShard(shard, processor, Search.ofAll(false), answers -> {}));
+        }
+    }
+
+    /** Returns the number of entries. Hazelcast's own clear comes last. It removes what is only in memory, and empties Near Caches and query caches. */
+    long clear() {
+        AtomicLong cleared = new AtomicLong();
+        try {
+            onAllShards(new ClearKeys(), Search.ofAll(false), answers -> cleared.addAndGet(answers.size()));
+            explain(() -> engine.getOperationService()
+                    .invokeOnAllPartitionsAsync(MapService.SERVICE_NAME, new ClearOperationFactory(map))
+                    .join()
+                    .values()
+                    .forEach(count -> cleared.addAndGet((Integer) count)));
+        } finally {
+            if (cleared.get() > 0) {
+                int count = (int) Math.min(cleared.get(), Integer.MAX_VALUE);
+                rows.context()
+                        .getMapEventPublisher()
+                        .publishMapEvent(engine.getThisAddress(), map, EntryEventType.CLEAR_ALL, count);
+            }
+        }
+        return cleared.get();
+    }
+
+    private void onAllShards(EntryProcessor processor, Search search, Consumer<MapEntries> answers) {
+        explain(() -> rows.onShards(search.partitions(), shard -> {
+            try {
+                onShard(shard, processor, search, answers);
+                return true;
+            } catch (RuntimeException failure) {
+                failed.set(true);
+                throw failure;
+            }
+        }));
+    }
+
+    private void onShard(ShardScanner shard, EntryProcessor processor, Search search, Consumer<MapEntries> answers) {
+        Key after = null;
+        do {
+            Page page = rows.page(shard, search, after, KEYS_PER_PAGE);
+            List<CompletableFuture<MapEntries>> sent = new ArrayList<>();
+            page.entries().stream()
+                    .<Data>map(QueryableEntry::getKeyData)
+                    .collect(groupingBy(engine.getPartitionService()::getPartitionId, toSet()))
+                    .forEach((partition, keys) -> sent.add(send(partition, keys, processor, search.predicate())));
+            CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)).join();
+            sent.forEach(answer -> answers.accept(answer.join()));
+            after = page.last();
+        } while (after != null && !failed.get());
+    }
+
+    private CompletableFuture<MapEntries> send(
+            int partition, Set<Data> keys, EntryProcessor processor, Predicate predicate) {
+        begun.set(true);
+        var operation = new OnKeys(map, keys, processor, predicate).setCallerUuid(caller);
+        return engine.getOperationService()
+                .<MapEntries>invokeOnPartition(MapService.SERVICE_NAME, operation, partition)
+                .thenApplyAsync(answer -> answer, Runnable::run);
+    }
+
+    /** Other members receive it as the class that it extends. */
+    private static final class OnKeys extends MultipleEntryWithPredicateOperation {
+
+        OnKeys(String map, Set<Data> keys, EntryProcessor processor, Predicate predicate) {
+            super(map, keys, processor, predicate);
+        }
+
+        /** An owner that has left may have stored the results, so only a processor that deletes is sent again. */
+        @Override
+        public ExceptionAction onInvocationException(Throwable failure) {
+            boolean deletes = entryProcessor instanceof ClearKeys || entryProcessor instanceof EntryRemovingProcessor;
+            return failure instanceof MemberLeftException && !deletes
+                    ? ExceptionAction.THROW_EXCEPTION
+                    : super.onInvocationException(failure);
+        }
+    }
+
+    /** A failure of the grid says that nothing was stored, which is not true of the whole call. A processor's own passes as it is. */
+    private void explain(Runnable writes) {
+        try {
+            writes.run();
+        } catch (RuntimeException wrapped) {
+            Throwable failure = wrapped instanceof CompletionException
+                    ? ExceptionUtil.peel(wrapped.getCause(), null, null, (cause, message) -> cause)
+                    : wrapped;
+            if (!begun.get() || !isOfGrid(failure) || rows.table().isReadOnly()) {
+                throw ExceptionUtil.rethrow(failure);
+            }
+            String cause = CodedMessage.of(failure)
+                    .map(coded -> coded.code() + ", " + coded.story())
+                    .orElseGet(failure::toString);
+            throw new UnknownOutcomeException(
+                    ErrorCode.CALL_INCOMPLETE,
+                    "a call that writes to all of map '" + map
+                            + "' has stopped, and may have changed some of the entries."
+                            + " Repeat it if doing so twice is harmless, as with clear and removeAll. The cause: "
+                            + cause,
+                    failure);
+        }
+    }
+
+    private static boolean isOfGrid(Throwable failure) {
+        return CodedMessage.of(failure).isPresent()
+                || failure instanceof RetryableException
+                || failure instanceof OperationTimeoutException
+                || failure instanceof SplitBrainProtectionException
+                || failure instanceof HazelcastInstanceNotActiveException;
+    }
+}

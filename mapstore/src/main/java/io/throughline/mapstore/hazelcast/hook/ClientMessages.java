@@ -1,0 +1,70 @@
+package io.throughline.mapstore.hazelcast.hook;
+
+import com.hazelcast.client.impl.ClientEngineImpl;
+import com.hazelcast.client.impl.protocol.ClientExceptionFactory;
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.MessageTaskFactory;
+import com.hazelcast.client.impl.protocol.task.MessageTask;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.nio.Connection;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The path of a client's message. Hazelcast makes a task of each message, on the thread that reads the connection. Here the message first
+ * passes through a chain of links, in the order of {@link Stage}. A member that takes no clients ignores this hook.
+ */
+public final class ClientMessages {
+
+    /** The links of the chain, in the order in which they see a message. Hazelcast's own factory comes last. */
+    public enum Stage {
+        /** Puts the heap's gate on the connection of a client that logs in. */
+        HEAP_GATE,
+        /** Answers calls on a whole map from its rows. */
+        WHOLE_MAP_CALLS
+    }
+
+    /** One link of the chain. It must be thread-safe, and must not block. */
+    @FunctionalInterface
+    public interface Link {
+        /** @param next the rest of the chain, which a link that answers by itself need not call */
+        MessageTask taskFor(ClientMessage message, Connection connection, MessageTaskFactory next);
+    }
+
+    private static final String FACTORY = "messageTaskFactory";
+
+    private final Node node;
+    private final NavigableMap<Stage, Link> links = new TreeMap<>();
+    private @Nullable MessageTaskFactory hazelcasts;
+
+    ClientMessages(Node node) {
+        this.node = node;
+    }
+
+    public void add(Stage stage, Link link) throws ReflectiveOperationException {
+        if (!(node.getClientEngine() instanceof ClientEngineImpl clients)) {
+            return;
+        }
+        if (hazelcasts == null) {
+            hazelcasts = (MessageTaskFactory) PrivateFields.get(ClientEngineImpl.class, FACTORY, clients);
+        }
+        if (links.putIfAbsent(stage, link) != null) {
+            throw new IllegalStateException("the stage " + stage + " has a link already");
+        }
+        MessageTaskFactory chain = hazelcasts;
+        for (Link earlier : links.descendingMap().values()) {
+            MessageTaskFactory next = chain;
+            chain = (message, connection) -> earlier.taskFor(message, connection, next);
+        }
+        PrivateFields.set(ClientEngineImpl.class, FACTORY, clients, chain);
+    }
+
+    /** Wraps the factory that encodes every error for a client. */
+    public void wrapErrors(UnaryOperator<ClientExceptionFactory> wrapper) throws ReflectiveOperationException {
+        if (node.getClientEngine() instanceof ClientEngineImpl clients) {
+            PrivateFields.wrap(ClientEngineImpl.class, "clientExceptionFactory", clients, wrapper);
+        }
+    }
+}

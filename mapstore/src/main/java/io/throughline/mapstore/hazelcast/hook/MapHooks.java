@@ -1,0 +1,83 @@
+package io.throughline.mapstore.hazelcast.hook;
+
+import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
+import com.hazelcast.internal.services.RemoteService;
+import com.hazelcast.internal.services.TransactionalService;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.event.FilteringStrategy;
+import com.hazelcast.map.impl.event.MapEventPublisherImpl;
+import com.hazelcast.map.impl.event.QueryCacheEventPublisher;
+import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
+import com.hazelcast.map.impl.nearcache.MapNearCacheManager;
+import com.hazelcast.map.impl.operation.MapOperationProviders;
+import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import java.util.function.UnaryOperator;
+
+/** The hooks into a member's map service. Each of them has one user. */
+public final class MapHooks {
+
+    /** Hazelcast reads this field directly, so overriding its getter is not enough. */
+    private static final String DATA_STORE = "mapDataStore";
+
+    private static final String FILTERS = "filteringStrategy";
+
+    private final MapService service;
+    private final MapServiceContext context;
+
+    MapHooks(MapService service) {
+        this.service = service;
+        this.context = service.getMapServiceContext();
+    }
+
+    /** A map keeps the providers that it finds when it is first used. */
+    public void replaceOperations(MapOperationProviders providers) throws ReflectiveOperationException {
+        PrivateFields.set(context.getClass(), "operationProviders", context, providers);
+    }
+
+    /** Wraps the service that creates and destroys the member's own {@code IMap}s. */
+    public void wrapProxies(UnaryOperator<RemoteService> wrapper) throws ReflectiveOperationException {
+        PrivateFields.wrap(MapService.class, "remoteService", service, wrapper);
+    }
+
+    /** Wraps the service that creates the maps of transactions. */
+    public void wrapTransactions(UnaryOperator<TransactionalService> wrapper) throws ReflectiveOperationException {
+        PrivateFields.wrap(MapService.class, "transactionalService", service, wrapper);
+    }
+
+    /** Wraps the sender of Near Cache invalidations. */
+    public void wrapInvalidator(UnaryOperator<Invalidator> wrapper) throws ReflectiveOperationException {
+        PrivateFields.wrap(MapNearCacheManager.class, "invalidator", context.getMapNearCacheManager(), wrapper);
+    }
+
+    /** Wraps the strategy that applies the predicates of listeners and of query caches. */
+    public void wrapEventFilters(UnaryOperator<FilteringStrategy> wrapper) throws ReflectiveOperationException {
+        Object events = context.getMapEventPublisher();
+        Object caches = PrivateFields.get(MapEventPublisherImpl.class, "queryCacheEventPublisher", events);
+        PrivateFields.wrap(MapEventPublisherImpl.class, FILTERS, events, wrapper);
+        PrivateFields.set(
+                QueryCacheEventPublisher.class,
+                FILTERS,
+                caches,
+                PrivateFields.get(MapEventPublisherImpl.class, FILTERS, events));
+    }
+
+    /** Checks at the member's start that {@link #replaceDataStore} will work. */
+    public static void linkDataStore() throws ReflectiveOperationException {
+        PrivateFields.require(abstractRecordStore(), DATA_STORE);
+    }
+
+    /** Replaces the object through which a new record store calls its map's store. */
+    public static void replaceDataStore(DefaultRecordStore records, WriteThroughStore store) {
+        try {
+            PrivateFields.set(abstractRecordStore(), DATA_STORE, records, store);
+        } catch (ReflectiveOperationException missing) {
+            throw new LinkageError(missing.toString(), missing);
+        }
+    }
+
+    /** That class is not public. */
+    private static Class<?> abstractRecordStore() {
+        return DefaultRecordStore.class.getSuperclass().getSuperclass();
+    }
+}

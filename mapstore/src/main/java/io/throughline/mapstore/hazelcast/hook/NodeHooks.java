@@ -1,0 +1,50 @@
+package io.throughline.mapstore.hazelcast.hook;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.impl.AbstractJoiner;
+import com.hazelcast.internal.networking.Channel;
+import com.hazelcast.internal.server.ServerConnection;
+import com.hazelcast.internal.server.tcp.TcpServerConnection;
+import com.hazelcast.internal.util.executor.ManagedExecutorService;
+import com.hazelcast.spi.impl.executionservice.ExecutionService;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentMap;
+
+/** The hooks into a member's joins, connections and thread pools. Each of them has one user. Stateless. */
+public final class NodeHooks {
+
+    private static final String CHANNEL = "channel";
+
+    private NodeHooks() {}
+
+    public static void replaceExtension(Node node, NodeExtension extension) throws ReflectiveOperationException {
+        PrivateFields.set(Node.class, "nodeExtension", node, extension);
+    }
+
+    /** Replaces the addresses that the joiner skips when it searches for other clusters. */
+    public static void replaceSkippedAddresses(AbstractJoiner joiner, ConcurrentMap<Address, Boolean> addresses)
+            throws ReflectiveOperationException {
+        PrivateFields.set(AbstractJoiner.class, "blacklistedAddresses", joiner, addresses);
+    }
+
+    /** Checks at the member's start that {@link #replaceChannel} will work. */
+    public static void linkChannel() throws ReflectiveOperationException {
+        PrivateFields.require(TcpServerConnection.class, CHANNEL);
+    }
+
+    /** Replaces a channel in its connection. The channel must not have started yet. */
+    public static void replaceChannel(Channel channel, Channel replacement) throws ReflectiveOperationException {
+        Object connection = Objects.requireNonNull(channel.attributeMap().get(ServerConnection.class));
+        PrivateFields.set(TcpServerConnection.class, CHANNEL, connection, replacement);
+    }
+
+    @SuppressWarnings("unchecked") // Reflection loses the map's types.
+    public static void replacePool(ExecutionService pools, String name, ManagedExecutorService replacement)
+            throws ReflectiveOperationException {
+        ((Map<String, ManagedExecutorService>) PrivateFields.get(pools.getClass(), "executors", pools))
+                .put(name, replacement);
+    }
+}

@@ -1,0 +1,228 @@
+package io.throughline.mapstore.member;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.FeedStatus;
+import io.throughline.mapstore.LoadProgress;
+import io.throughline.mapstore.PatchStatus;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.feature.expiry.RowExpiry;
+import io.throughline.mapstore.feature.feed.ChangeFeeds;
+import io.throughline.mapstore.feature.heap.HeapGuard;
+import io.throughline.mapstore.feature.loading.Loading;
+import io.throughline.mapstore.feature.nearcache.NearCacheSupport;
+import io.throughline.mapstore.feature.objects.StoredObjects;
+import io.throughline.mapstore.feature.refresh.Refreshing;
+import io.throughline.mapstore.feature.wholemap.StoredCalls;
+import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.access.ClockDifference;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.access.OrderedLeave;
+import io.throughline.mapstore.hazelcast.access.PartitionGains;
+import io.throughline.mapstore.hazelcast.speedup.GetCounts;
+import io.throughline.mapstore.routing.ShardMap;
+import io.throughline.mapstore.settings.HazelcastSettings;
+import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MapWiring;
+import io.throughline.mapstore.store.MemberCore;
+import io.throughline.mapstore.store.MemberShard;
+import io.throughline.mapstore.store.ShardAccess;
+import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.writer.GridMembers;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts one member's core and features together, opens them, and closes them in the right order. Thread-safe. */
+public final class MemberStores implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(MemberStores.class);
+
+    /** A shard that does not answer must not keep a member from leaving. */
+    private static final Duration FAREWELL = Duration.ofSeconds(2);
+
+    private final HazelcastInstance hazelcast;
+    private final GridConfig config;
+    private final GridMembers gridMembers;
+    private final MemberCore core;
+    private final ChangeFeeds feeds;
+    private final Loading loads;
+    private final List<Feature> features;
+    private final TombstonePurge purge;
+    private final MemoryOnlyMaps memoryOnly;
+
+    /**
+     * @param hazelcast a member that has not joined yet, so that no partition is gained unseen
+     * @param gridId which grid the shards are of
+     * @param shards in the configuration's order
+     * @param whenFenced told the shard, possibly more than once; must not block
+     */
+    public MemberStores(
+            HazelcastInstance hazelcast,
+            GridConfig config,
+            UUID gridId,
+            ShardMap shardMap,
+            List<ShardAccess> shards,
+            MeterRegistry meters,
+            Consumer<String> whenFenced) {
+        this.hazelcast = hazelcast;
+        this.config = config;
+        MemberInternals member = MemberInternals.of(hazelcast);
+        List<ShardPool> pools = shards.stream().map(ShardAccess::pool).toList();
+        // These two may refuse the start, so they come before the core starts its threads.
+        Feature objects = StoredObjects.open(member, config, pools);
+        Patches patches = new Patches(member, config);
+        this.gridMembers = new GridMembers(gridId, pools);
+        patches.guardJoins(gridMembers);
+        this.core = new MemberCore(member, config, patches, shardMap, shards, meters, whenFenced);
+        HeapGuard heap = new HeapGuard(core);
+        this.feeds = new ChangeFeeds(core);
+        this.loads = new Loading(core, heap::isShortOfRoom, feeds::haveBegun);
+        this.features = List.of(
+                objects,
+                heap,
+                feeds,
+                loads,
+                new RowExpiry(core),
+                new Refreshing(member),
+                new StoredCalls(core),
+                new NearCacheSupport(core));
+        this.purge = new TombstonePurge(
+                pools,
+                config.tables().stream().map(Table::of).toList(),
+                config.attempts().tombstoneRetention(),
+                () -> member.isJoined() && core.membership().isMaster());
+        open(member);
+        this.memoryOnly = MemoryOnlyMaps.watch(member, config, meters);
+    }
+
+    private void open(MemberInternals member) {
+        features.forEach(Feature::install);
+        core.patches()
+                .installCore(
+                        core.lanes(),
+                        GetCounts.of(core.meters()),
+                        HazelcastSettings.ofStoredMaps(hazelcast.getConfig(), config));
+        PartitionGains.watch(
+                member,
+                partition -> core.routes().shardsOf(partition).stream()
+                        .map(shard -> core.shard(shard).writer())
+                        .toList(),
+                core.migrationRetries(),
+                partition -> features.forEach(feature -> feature.beforeGain(partition)),
+                partition -> features.forEach(feature -> feature.beforeServing(partition)));
+        OrderedLeave leave = OrderedLeave.watch(member);
+        core.shards().forEach(shard -> shard.open(member::isJoined, leave::begun));
+        purge.start();
+        features.forEach(Feature::start);
+    }
+
+    /** Hazelcast does not tell the application that it ignores such settings. */
+    private void warnOfIgnoredSettings(GridMapConfig map) {
+        if (new MemberMaps(core.member()).hasDynamicSettings(map.name())) {
+            log.warn(
+                    "The settings that were added at run time for map {} have no effect, because {} writes it through."
+                            + " Put them into hazelcast.yaml",
+                    map.name(),
+                    map.setting());
+        }
+    }
+
+    /** @throws RefusedException if throughline.yaml has no such map */
+    public MapWiring wire(String map) {
+        GridMapConfig mapConfig = config.map(map)
+                .orElseThrow(() -> new RefusedException(
+                        ErrorCode.MAP_UNDECLARED, "nothing was stored, as " + config.missing(map), null));
+        if (mapConfig.sharesTable()) {
+            warnOfIgnoredSettings(mapConfig);
+        }
+        return new MapWiring(core, Table.of(mapConfig), features);
+    }
+
+    /**
+     * The shards on which another grid's living writers were found. Waits until that is known of each, or for as long as given.
+     */
+    public List<String> shardsOfAnotherGrid(Duration patience) {
+        long end = System.nanoTime() + patience.toNanos();
+        for (MemberShard shard : core.shards()) {
+            shard.writer().awaitUnknownWritersJudged(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+        }
+        return core.shards().stream()
+                .filter(shard -> shard.writer().anotherGridWrites())
+                .map(MemberShard::name)
+                .toList();
+    }
+
+    /** The members of this one's cluster that may own partitions, and write to no shard of this grid. */
+    public List<String> strangers() {
+        return gridMembers.strangers(hazelcast.getCluster().getMembers());
+    }
+
+    /** As {@link #strangers}, of a member that has just joined: others may have joined with it, and not shown yet that they are ours. */
+    public List<String> strangersThatStay() {
+        return gridMembers.strangersThatStay(hazelcast.getCluster()::getMembers);
+    }
+
+    /** Told the address of each that is turned away, and why. */
+    public void onRefusedJoin(BiConsumer<String, String> listener) {
+        gridMembers.onRefusal(listener);
+    }
+
+    /** To be called before a merge gives this member another UUID. */
+    public void mergeBegins() {
+        core.membership().mergeState().mergeBegins();
+    }
+
+    /** @return false if this member has to end */
+    public boolean mergeEnds() {
+        return core.membership().mergeState().mergeEnds();
+    }
+
+    /** Whether this member has lately heard a majority of the configured size. */
+    public boolean hearsMajority() {
+        return core.membership().hearsMajority();
+    }
+
+    /** What follows from its clock's difference from the cluster's time; empty where there is next to none. */
+    public String clockRemark() {
+        return ClockDifference.of(hazelcast).remark();
+    }
+
+    /** Maps in this member's memory that nobody has declared, where throughline.yaml doesn't say what becomes of such. */
+    public List<String> undeclaredMaps() {
+        return memoryOnly.names();
+    }
+
+    /** Of the maps with {@code initial-load}, on the member that loads them; else empty. */
+    public List<LoadProgress> initialLoads() {
+        return loads.progress();
+    }
+
+    public List<FeedStatus> changeFeeds() {
+        return feeds.statuses();
+    }
+
+    public List<PatchStatus> patches() {
+        return core.patches().statuses();
+    }
+
+    /** Finishes what is under way. To be called when Hazelcast calls no store any more. */
+    @Override
+    public void close() {
+        purge.close();
+        features.forEach(Feature::close);
+        core.shards().forEach(MemberShard::close);
+        core.patches().close();
+        long end = System.nanoTime() + FAREWELL.toNanos();
+        core.shards().forEach(shard -> shard.awaitClosed(Duration.ofNanos(end - System.nanoTime())));
+    }
+}

@@ -1,0 +1,34 @@
+package io.throughline.mapstore.store;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that a member can do beyond writing through. Each feature is one package under {@code feature}.
+ * One thread calls {@link #install} and then {@link #start}, before the member joins. Any thread may call the other methods.
+ */
+public interface Feature extends AutoCloseable {
+
+    /** Sets the feature's hooks in Hazelcast, and adds its {@link MemberShard.Task}s to the shards. */
+    default void install() {}
+
+    /** Begins the feature's own background work. All patches are in place by now. */
+    default void start() {}
+
+    /**
+     * Returns the feature's part in a map, or null if the map does not use the feature. It is called once, when the member creates the map.
+     * A member that shuts down may create a map when Hazelcast's services are gone, so this must not look them up.
+     */
+    default @Nullable MapFeature forMap(MapWiring map) {
+        return null;
+    }
+
+    /** Called when a partition is about to become this member's. */
+    default void beforeGain(int partition) {}
+
+    /** Called on the thread of a gained partition, when its entries have arrived and no operation has seen them yet. */
+    default void beforeServing(int partition) {}
+
+    /** Ends the background work. It may be called twice. */
+    @Override
+    default void close() {}
+}

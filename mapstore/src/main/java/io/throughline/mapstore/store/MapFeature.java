@@ -1,0 +1,32 @@
+package io.throughline.mapstore.store;
+
+import io.throughline.mapstore.batch.PendingWrite;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link Feature}'s part in one map. It must be thread-safe, and must not block, because lanes and partition threads call it. */
+public interface MapFeature {
+
+    /** Returns the map's memory in one partition, or null for the usual one. The configuration lets only one feature of a map do this. */
+    default @Nullable GridRecordStore newRecordStore(MapPartition place) {
+        return null;
+    }
+
+    /** Adds to a new record store, before it is used. */
+    default void prepare(GridRecordStore records) {}
+
+    /** Checks a value that is about to be stored, or was just loaded. It may throw a {@code RefusedException}. */
+    default void check(Verb verb, RowAddress row, Object value) {}
+
+    /** Called before a write is queued for its shard. */
+    default void storeBegins(RowAddress row) {}
+
+    /** Called when a queued write has an outcome, whichever that is. */
+    default void storeEnded(PendingWrite write) {}
+
+    /** Called when a row of the partition may have changed, or may still change, although memory has not. */
+    default void outcomeUnknown(int partition) {}
+}

@@ -1,0 +1,50 @@
+package io.throughline.mapstore.feature.heap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.map.IMap;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.heap.HeapLimits;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SharedShards.class)
+class KeptEvictionTest {
+
+    @Test
+    void the_kept_entries_that_were_read_last_stay_when_memory_is_short(GridDatabase database) {
+        String kept = "  kept: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}\n";
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> "partitions: 2\n" + yaml + kept)) {
+            HazelcastInstance member = grid.member(0);
+            IMap<String, String> map = member.getMap("kept");
+            EarlyEviction eviction = new EarlyEviction(
+                    ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine(),
+                    "kept"::equals,
+                    HeapLimits.ofThisJvm(1),
+                    grid.meters().counter("evicted by the test"));
+            List<String> keys =
+                    IntStream.range(0, 200).mapToObj(Integer::toString).toList();
+            List<String> writtenFirst = keys.subList(0, 20);
+
+            // A lease that begins meanwhile drops all entries, so the test may need a second try.
+            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+                keys.forEach(key -> map.set(key, "value"));
+                writtenFirst.forEach(map::get);
+
+                eviction.shrink(2, 1);
+
+                assertThat(writtenFirst).allMatch(key -> map.getEntryView(key) != null);
+                assertThat(keys.stream().filter(key -> map.getEntryView(key) != null))
+                        .hasSizeLessThan(100);
+            });
+        }
+    }
+}

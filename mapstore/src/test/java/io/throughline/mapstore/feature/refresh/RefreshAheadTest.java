@@ -1,0 +1,375 @@
+package io.throughline.mapstore.feature.refresh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.core.EntryEvent;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.recordstore.RecordStore;
+import com.hazelcast.map.listener.EntryAddedListener;
+import com.hazelcast.map.listener.EntryExpiredListener;
+import com.hazelcast.map.listener.EntryLoadedListener;
+import com.hazelcast.map.listener.EntryUpdatedListener;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.throughline.localpostgres.Node;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.FaultProxy;
+import io.throughline.mapstore.fixture.FaultProxy.Direction;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SharedShards.class)
+class RefreshAheadTest {
+
+    private static final String SHARD = "shard-1";
+    private static final int TTL_SECONDS = 3;
+    private static final String MAPS = "maps: {kv: {value-format: text, refresh-ahead: 0.5}}\nread: {batch-limit: 4}\n";
+
+    private static GridDatabase database;
+    private static EmbeddedGrid grid;
+    private static HazelcastInstance owner;
+    private static IMap<String, String> kv;
+
+    @BeforeAll
+    static void start(GridDatabase gridDatabase) {
+        database = gridDatabase;
+        grid = EmbeddedGrid.start(
+                database, 2, yaml -> yaml.replace(database.maps(), MAPS), RefreshAheadTest::withShortTtl);
+        grid.awaitSafe();
+        owner = grid.member(0);
+        kv = grid.kv();
+    }
+
+    private static void withShortTtl(Config config) {
+        config.addMapConfig(new MapConfig("kv").setBackupCount(2).setTimeToLiveSeconds(TTL_SECONDS));
+    }
+
+    @AfterAll
+    static void end() {
+        grid.close();
+    }
+
+    private static String newKey(String name) {
+        return grid.keysOn(owner, SHARD, name + "-", 1).get(0);
+    }
+
+    /** Keys for which a reader waited. */
+    private static double loads() {
+        return grid.meters().find("throughline.load.keys").summaries().stream()
+                .mapToDouble(DistributionSummary::totalAmount)
+                .sum();
+    }
+
+    private static double refreshes() {
+        return refreshes("sent");
+    }
+
+    private static double refreshes(String outcome) {
+        return grid.meters().find("throughline.refreshes").tag("outcome", outcome).counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
+    }
+
+    @Test
+    void nobody_waits_for_what_is_read_all_the_time() {
+        String key = newKey("hot");
+        kv.set(key, "v");
+        // Where a busy machine keeps the test from reading for too long, it expires: then it is read for longer.
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            double loaded = loads();
+            double refreshed = refreshes();
+            long begin = System.nanoTime();
+            while (refreshes() < refreshed + 4 && loads() == loaded) {
+                assertThat(kv.get(key)).isEqualTo("v");
+            }
+            boolean nobodyWaited = loads() == loaded;
+            if (nobodyWaited) {
+                assertThat(System.nanoTime() - begin)
+                        .as("four refreshes, one in a second at most")
+                        .isGreaterThan(TimeUnit.SECONDS.toNanos(2));
+            }
+            return nobodyWaited;
+        });
+    }
+
+    @Test
+    void what_nobody_reads_expires() {
+        String key = newKey("cold");
+        kv.set(key, "v");
+        double refreshed = refreshes();
+        await().atMost(Duration.ofMinutes(1)).until(() -> kv.getEntryView(key) == null);
+        assertThat(refreshes()).isEqualTo(refreshed);
+    }
+
+    @Test
+    void a_row_that_sql_changes_is_seen_within_one_time_to_live() {
+        String key = newKey("changed");
+        kv.set(key, "before");
+        double refreshed = refreshes();
+        while (refreshes() == refreshed) {
+            assertThat(kv.get(key)).isEqualTo("before");
+        }
+        database.execute(SHARD, "UPDATE kv.entries SET value = 'after' WHERE key = '" + key + "'");
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TTL_SECONDS);
+        boolean late = false;
+        while ("before".equals(kv.get(key))) {
+            assertThat(late).isFalse();
+            late = System.nanoTime() > end;
+        }
+    }
+
+    @Test
+    void where_many_loads_wait_none_is_added() throws SQLException {
+        String key = newKey("crowded");
+        kv.set(key, "v");
+        double sent = refreshes();
+        List<CompletableFuture<String>> gets;
+        try (Connection holder = database.connect(SHARD)) {
+            holder.setAutoCommit(false);
+            holder.createStatement().execute("LOCK TABLE kv.entries");
+            gets = grid.keysOn(owner, SHARD, "absent-", 40).stream()
+                    .map(absent -> kv.getAsync(absent).toCompletableFuture())
+                    .toList();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> grid.meters()
+                                    .get("throughline.queue.waiting")
+                                    .tags("shard", SHARD, "lane", "load")
+                                    .gauge()
+                                    .value()
+                            > 16);
+            Data data = engine(owner).toData(key);
+            readNearItsEnd(store(owner, data), data);
+            assertThat(refreshes("dropped")).isEqualTo(1);
+            assertThat(refreshes()).isEqualTo(sent);
+        }
+        gets.forEach(CompletableFuture::join);
+    }
+
+    private static <R extends Record<?>> void readNearItsEnd(RecordStore<R> store, Data key) {
+        long end = store.getExpirySystem().getExpiryMetadata(key).getExpirationTime();
+        store.accessRecord(key, store.getRecord(key), end - 1);
+    }
+
+    /** One refresh, whose row is found as the test says. */
+    private static void refresh(String key, RefreshAhead.Rows rows) {
+        NodeEngineImpl engine = engine(owner);
+        Data data = engine.toData(key);
+        RecordStore<?> store = store(owner, data);
+        new RefreshAhead(MemberInternals.of(owner), "kv", 0, rows)
+                .read((GridRecordStore) store, data, store.getRecord(data), System.currentTimeMillis());
+    }
+
+    private static NodeEngineImpl engine(HazelcastInstance member) {
+        return ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine();
+    }
+
+    private static RecordStore<?> store(HazelcastInstance member, Data key) {
+        MapService maps = engine(member).getService(MapService.SERVICE_NAME);
+        int partition = engine(member).getPartitionService().getPartitionId(key);
+        return maps.getMapServiceContext().getPartitionContainer(partition).getExistingRecordStore("kv");
+    }
+
+    private static Map<String, Runnable> whatComesBetween(String key) {
+        Map<String, Runnable> between = new LinkedHashMap<>();
+        between.put("a put", () -> kv.set(key, "put"));
+        between.put("a time to live of its own", () -> kv.set(key, "first", 1, TimeUnit.HOURS));
+        between.put("a removal", () -> kv.delete(key));
+        between.put("an eviction", () -> kv.evict(key));
+        between.put("an eviction and a load", () -> {
+            kv.evict(key);
+            kv.get(key);
+        });
+        between.put("a lock", () -> kv.lock(key));
+        return between;
+    }
+
+    @Test
+    void what_has_changed_meanwhile_is_left_alone() {
+        String key = newKey("meanwhile");
+        whatComesBetween(key).forEach((name, change) -> {
+            kv.set(key, "first");
+            List<@Nullable Object> left = new ArrayList<>();
+            refresh(key, (asked, answer) -> {
+                change.run();
+                left.addAll(inMemory(owner, key));
+                answer.accept("as loaded before", null);
+                return true;
+            });
+            var unused = kv.size(); // comes after it, in each partition
+            assertThat(inMemory(owner, key)).as(name).isEqualTo(left);
+            kv.forceUnlock(key);
+        });
+    }
+
+    /** Its value and its end; nothing where it isn't there. */
+    private static List<Object> inMemory(HazelcastInstance member, String key) {
+        Data data = engine(member).toData(key);
+        RecordStore<?> store = store(member, data);
+        Record<?> record = store.getRecord(data);
+        return record == null
+                ? List.of()
+                : List.of(
+                        engine(member).toObject(record.getValue()),
+                        store.getExpirySystem().getExpiryMetadata(data).getExpirationTime());
+    }
+
+    @Test
+    void a_put_or_removal_wins_whenever_it_comes() {
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        String key = newKey("raced");
+        for (int round = 0; round < 300; round++) {
+            kv.set(key, "before-" + round);
+            CompletableFuture<Void> refreshed = new CompletableFuture<>();
+            int loadMicros = random.nextInt(2_000);
+            refresh(key, (asked, answer) -> {
+                refreshed.completeAsync(() -> {
+                    String row = kv.get(key);
+                    LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(loadMicros));
+                    answer.accept(row, null);
+                    return null;
+                });
+                return true;
+            });
+            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(1_000)));
+            String expected = random.nextBoolean() ? "after-" + round : null;
+            if (expected == null) {
+                kv.delete(key);
+            } else {
+                kv.set(key, expected);
+            }
+            refreshed.join();
+            assertThat(kv.get(key)).as("round %d of seed %d", round, seed).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void another_row_comes_as_after_an_expiry_and_leaves_no_backup_behind() {
+        String key = newKey("other");
+        kv.set(key, "before");
+        HazelcastInstance backup = grid.member(1);
+        await().atMost(Duration.ofMinutes(1)).until(() -> !inMemory(backup, key).isEmpty());
+        Queue<String> events = new ConcurrentLinkedQueue<>();
+        var listener = kv.addEntryListener(new Listener(events), key, true);
+
+        refresh(key, (asked, answer) -> {
+            answer.accept("before", null);
+            return true;
+        });
+        assertThat(kv.get(key)).isEqualTo("before");
+        assertThat(inMemory(backup, key)).isNotEmpty();
+        refresh(key, (asked, answer) -> {
+            answer.accept("after", null);
+            return true;
+        });
+
+        assertThat(kv.get(key)).isEqualTo("after");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(events).containsExactly("EXPIRED null", "LOADED after"));
+        await().atMost(Duration.ofSeconds(5)).until(() -> inMemory(backup, key).isEmpty());
+        kv.removeEntryListener(listener);
+    }
+
+    private record Listener(Queue<String> events)
+            implements EntryAddedListener<String, String>,
+                    EntryUpdatedListener<String, String>,
+                    EntryLoadedListener<String, String>,
+                    EntryExpiredListener<String, String> {
+
+        private void note(EntryEvent<String, String> event) {
+            events.add(event.getEventType() + " " + event.getValue());
+        }
+
+        @Override
+        public void entryAdded(EntryEvent<String, String> event) {
+            note(event);
+        }
+
+        @Override
+        public void entryUpdated(EntryEvent<String, String> event) {
+            note(event);
+        }
+
+        @Override
+        public void entryLoaded(EntryEvent<String, String> event) {
+            note(event);
+        }
+
+        @Override
+        public void entryExpired(EntryEvent<String, String> event) {
+            note(event);
+        }
+    }
+
+    @Test
+    void a_row_that_is_gone_takes_its_entry_along() {
+        String key = newKey("gone");
+        kv.set(key, "v");
+        database.execute(SHARD, "DELETE FROM kv.entries WHERE key = '" + key + "'");
+        refresh(key, (asked, answer) -> {
+            answer.accept(null, null);
+            return true;
+        });
+        assertThat(kv.get(key)).isNull();
+    }
+
+    @Test
+    void while_its_shard_is_down_a_value_is_there_until_it_expires(GridDatabase other) throws IOException {
+        Node primary = other.shards().shard(SHARD).primary();
+        Map<String, List<String>> hosts = new TreeMap<>(other.hosts());
+        try (FaultProxy proxy = FaultProxy.to(() -> new InetSocketAddress(primary.host(), primary.port()))) {
+            hosts.put(SHARD, List.of(proxy.address()));
+            String limits = "connections: {socket-timeout: 1s}\n";
+            try (EmbeddedGrid alone = EmbeddedGrid.start(
+                    other,
+                    1,
+                    yaml -> "members: 1\n" + other.yaml(hosts) + limits
+                            + MAPS.replace("read: {", "read: {timeout: 2s, "),
+                    RefreshAheadTest::withShortTtl)) {
+                String key = alone.keyOn(alone.member(0), SHARD);
+                alone.kv().set(key, "v");
+                proxy.refuseNew(true);
+                proxy.cutAfter(Direction.TO_SERVER, 0);
+
+                assertThat(alone.kv().get(key)).isEqualTo("v");
+                assertThatThrownBy(() -> await().atMost(Duration.ofMinutes(1))
+                                .until(() -> !"v".equals(alone.kv().get(key))))
+                        .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE] load of key '" + key + "'");
+                proxy.refuseNew(false); // so that the member can leave
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.IMap;
+import com.hazelcast.nio.ObjectDataInput;
+import com.hazelcast.nio.ObjectDataOutput;
+import com.hazelcast.nio.serialization.DataSerializable;
+import com.hazelcast.query.Predicate;
+import io.throughline.localpostgres.Node;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.HeldRow;
+import io.throughline.mapstore.fixture.SharedShards;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Calls on a whole map whose servers or members fail, or fall behind, while they run. */
+@ExtendWith(SharedShards.class)
+class InterruptedCallsTest {
+
+    private static final String SHARD = "shard-1";
+    private static final String STORED = "whole-map-calls: stored\npartitions: 23\n";
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Several fetches of a cursor. */
+    private static final int ROWS = 2_000;
+
+    /** The backends in which a scan of this database is under way. */
+    private static final String SCANS =
+            " FROM pg_stat_activity WHERE datname = current_database() AND xact_start IS NOT NULL AND query LIKE 'SELECT key, partition,%'";
+
+    private static void insertRows(GridDatabase database) {
+        database.execute(
+                SHARD,
+                "INSERT INTO kv.entries (key, partition, value, written_at) SELECT n, 0, 'v', now() FROM generate_series(1, "
+                        + ROWS + ") AS n");
+    }
+
+    /** Matches everything, and acts at the first entry. A member's own query is not serialized. */
+    private static Predicate<String, String> atFirstEntry(Runnable action) {
+        AtomicBoolean done = new AtomicBoolean();
+        return entry -> {
+            if (done.compareAndSet(false, true)) {
+                action.run();
+            }
+            return true;
+        };
+    }
+
+    @Test
+    void a_scan_that_loses_its_connection_begins_again(GridDatabase database) {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> STORED + yaml)) {
+            insertRows(database);
+            Predicate<String, String> cutting = atFirstEntry(
+                    () -> assertThat(database.query(SHARD, "SELECT pg_terminate_backend(pid, 60000)" + SCANS))
+                            .containsExactly("t"));
+
+            assertThat(grid.kv().values(cutting)).hasSize(ROWS);
+        }
+    }
+
+    @Test
+    void a_standby_answers_unless_it_is_behind(GridDatabase database) {
+        List<Node> standbys = database.shards().shard(SHARD).standbys();
+        Consumer<String> replay =
+                order -> standbys.forEach(node -> database.query(node, "SELECT pg_wal_replay_" + order + "()"));
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> STORED + yaml + "read: {from: standby}\n")) {
+            insertRows(database);
+            AtomicBoolean onStandby = new AtomicBoolean();
+            Runnable look = () -> onStandby.set(standbys.stream()
+                    .anyMatch(
+                            node -> !database.query(node, "SELECT pid" + SCANS).isEmpty()));
+            await().atMost(PATIENCE).until(() -> {
+                assertThat(grid.kv().values(atFirstEntry(look))).hasSize(ROWS);
+                return onStandby.get();
+            });
+
+            await().atMost(PATIENCE).until(() -> {
+                Predicate<String, String> broken = atFirstEntry(() -> {
+                    look.run();
+                    throw new NoClassDefFoundError("the predicate's helper");
+                });
+                assertThatThrownBy(() -> grid.kv().values(broken)).hasMessageContaining("the predicate's helper");
+                return onStandby.get();
+            });
+            look.run();
+            assertThat(onStandby).as("the failed scan's transaction is open").isFalse();
+
+            replay.accept("pause");
+            await().atMost(PATIENCE)
+                    .until(() -> standbys.stream()
+                            .allMatch(node -> database.query(node, "SELECT pg_get_wal_replay_pause_state()")
+                                    .contains("paused")));
+            grid.kv().set(grid.keyOn(grid.member(0), SHARD), "new");
+
+            assertThat(grid.kv().size()).isEqualTo(ROWS + 1);
+        } finally {
+            replay.accept("resume");
+        }
+    }
+
+    public static final class AppendX implements EntryProcessor<String, String, Boolean>, DataSerializable {
+
+        @Override
+        public Boolean process(Map.Entry<String, String> entry) {
+            entry.setValue(entry.getValue() + "x");
+            return true;
+        }
+
+        @Override
+        public void writeData(ObjectDataOutput out) {}
+
+        @Override
+        public void readData(ObjectDataInput in) {}
+    }
+
+    @Test
+    void a_processor_whose_owner_is_lost_is_not_run_again_and_the_call_says_that_it_is_incomplete(GridDatabase database)
+            throws SQLException {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 3, yaml -> STORED + yaml + "write: {timeout: 5m}\n")) {
+            grid.awaitSafe();
+            HazelcastInstance owner = grid.member(2);
+            String key = grid.keyOn(owner, SHARD);
+            IMap<String, String> map = grid.kv();
+            map.set(key, "v");
+            CompletableFuture<?> call;
+            try (HeldRow row = HeldRow.of(database, SHARD, key)) {
+                call = CompletableFuture.runAsync(
+                        () -> map.executeOnEntries(new AppendX()), task -> new Thread(task).start());
+                await().atMost(PATIENCE)
+                        .until(() -> !database.query(
+                                        SHARD,
+                                        "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%INSERT INTO \"kv\".entries%'")
+                                .isEmpty());
+                CompletableFuture<?> killed =
+                        CompletableFuture.runAsync(() -> grid.kill(owner), task -> new Thread(task).start());
+                await().atMost(PATIENCE)
+                        .until(() -> grid.member(0).getCluster().getMembers().size() == 2);
+                row.letGo();
+                killed.join();
+            }
+
+            assertThatThrownBy(call::join).hasMessageContainingAll("[UNKNOWN CALL_INCOMPLETE]", "'kv'");
+            assertThat(map.values()).singleElement().isIn("v", "vx");
+        }
+    }
+}
