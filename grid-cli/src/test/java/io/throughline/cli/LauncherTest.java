@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
+import io.throughline.localpostgres.account.Account;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class LauncherTest {
@@ -169,8 +172,10 @@ class LauncherTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has unshare and mount namespaces")
     void what_root_lacks_is_said_before_the_build_unless_no_server_is_to_start()
             throws IOException, InterruptedException {
+        Assumptions.assumeTrue(Account.root(), "NOT NEEDED: the launcher checks this only for root");
         Launcher launcher = Launcher.bare(home);
         Path bin = launcher.program("mvn", "echo built >> builds; exit 1");
         ProcessBuilder builder = new ProcessBuilder(

@@ -35,6 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.PGConnection;
 
@@ -427,6 +429,7 @@ class TransferTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has /dev/full")
     void what_could_not_be_printed_was_not_done() {
         grid.grid("put", "kv", "full", "1").expect(ExitCode.DONE);
         for (String command : List.of("export kv -", "get kv full", "get kv full --json", "where full", "--help")) {
