@@ -82,9 +82,12 @@
     <!-- Test classes beside each other, each JVM with shards of its own: in most modules they wait more than they work. -->
     <tests.forks>1</tests.forks>
     <tests.timeout>15 m</tests.timeout>
-    <!-- Long tests of what goes wrong, or is replaced, while clients go on have the tag "faults" and run with -Pfaults, alone. -->
+    <!-- The default tier has the tests without a tag. The last profiles of this file choose other tiers. -->
     <tests.only/>
-    <tests.without>faults</tests.without>
+    <tests.without>slow,faults,soak,sabotage</tests.without>
+    <!-- Tests that a script runs cannot have a tag. They belong to the slow tier. -->
+    <tests.scripts.skip>true</tests.scripts.skip>
+    <skipTests>false</skipTests>
   </properties>
 
   <dependencyManagement>
@@ -297,11 +300,45 @@
         </plugins>
       </build>
     </profile>
+
+    <!-- A test that -Dtest names runs whatever its tag, unless one of the following profiles chooses a tier. -->
+    <profile>
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <tests.without/>
+      </properties>
+    </profile>
+    <!-- Each tier leaves out the tags of the later ones, so every test is in exactly one tier. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <tests.only>slow</tests.only>
+        <tests.without>faults,soak,sabotage</tests.without>
+        <tests.scripts.skip>${skipTests}</tests.scripts.skip>
+      </properties>
+    </profile>
     <profile>
       <id>faults</id>
       <properties>
         <tests.only>faults</tests.only>
+        <tests.without>soak,sabotage</tests.without>
+      </properties>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <tests.only>soak,sabotage</tests.only>
         <tests.without/>
+      </properties>
+    </profile>
+    <!-- The tiers that CI runs: default, slow and faults. -->
+    <profile>
+      <id>all</id>
+      <properties>
+        <tests.only/>
+        <tests.without>soak,sabotage</tests.without>
+        <tests.scripts.skip>${skipTests}</tests.scripts.skip>
       </properties>
     </profile>
   </profiles>

@@ -18,6 +18,11 @@
     <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>33.7.2-jre</version><scope>test</scope></dependency>
     <!-- What both suites use. -->
     <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version><scope>test</scope></dependency>
+    <!-- This only makes the suites run after the other tests of faults. They keep the cores busy, which would stretch those tests' stalls. -->
+    <dependency>
+      <groupId>io.throughline</groupId><artifactId>commands</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>

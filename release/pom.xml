@@ -11,13 +11,7 @@
   <name>Throughline release</name>
   <description>What is unpacked on a machine without Maven: target/throughline-VERSION.tar.gz and .zip (docs/start/install.md).</description>
 
-  <properties>
-    <skipTests>false</skipTests>
-  </properties>
-
   <profiles>
-    <!-- The random faults are another's. -->
-    <profile><id>faults</id><properties><skipTests>true</skipTests></properties></profile>
     <!-- target/throughline_VERSION_all.deb, of the same files. -->
     <profile>
       <id>deb</id>
@@ -127,7 +121,7 @@
                 <argument>${project.version}</argument>
                 <argument>${settings.localRepository}</argument>
               </arguments>
-              <skip>${skipTests}</skip>
+              <skip>${tests.scripts.skip}</skip>
             </configuration>
           </execution>
         </executions>

@@ -10,16 +10,7 @@
   <artifactId>python-client</artifactId>
   <packaging>pom</packaging>
   <name>Throughline Python client</name>
-  <description>Runs the tests of clients/python with mvn verify.</description>
-
-  <properties>
-    <skipTests>false</skipTests>
-  </properties>
-
-  <profiles>
-    <!-- The random faults are Java's. -->
-    <profile><id>faults</id><properties><skipTests>true</skipTests></properties></profile>
-  </profiles>
+  <description>Runs the tests of clients/python with mvn verify -Pslow.</description>
 
   <dependencies>
     <!-- Not all that ./grid runs: these tests mostly wait, and do so while those of bench and torture work. -->
@@ -39,7 +30,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/release/lib</outputDirectory>
               <includeScope>runtime</includeScope>
-              <skip>${skipTests}</skip>
+              <skip>${tests.scripts.skip}</skip>
             </configuration>
           </execution>
         </executions>
@@ -55,7 +46,7 @@
             <configuration>
               <executable>${project.basedir}/run-tests</executable>
               <environmentVariables><GRID_BUILD>${project.build.directory}/release</GRID_BUILD></environmentVariables>
-              <skip>${skipTests}</skip>
+              <skip>${tests.scripts.skip}</skip>
             </configuration>
           </execution>
         </executions>

@@ -10,11 +10,7 @@
   <artifactId>kubernetes</artifactId>
   <packaging>pom</packaging>
   <name>Throughline on Kubernetes</name>
-  <description>Checks the manifests with mvn verify.</description>
-
-  <properties>
-    <skipTests>false</skipTests>
-  </properties>
+  <description>Checks the manifests with mvn verify -Pslow.</description>
 
   <build>
     <plugins>
@@ -28,7 +24,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${project.basedir}/validate</executable>
-              <skip>${skipTests}</skip>
+              <skip>${tests.scripts.skip}</skip>
             </configuration>
           </execution>
         </executions>

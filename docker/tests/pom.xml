@@ -15,6 +15,11 @@
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <!-- This only makes Maven build the jars for the member's image first. -->
+    <dependency>
+      <groupId>io.throughline</groupId><artifactId>commands</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 
   <build>

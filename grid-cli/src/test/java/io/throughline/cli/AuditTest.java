@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Differences that are put into a grid that runs, behind its back, and what is none. */
 @ExtendWith(Grids.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class AuditTest {
 
     private final SharedGrid grid;

@@ -11,11 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Commands reach a grid through the folder of {@code grid-member init}, as they do from another machine. */
 @ExtendWith(Grids.class)
+@Tag("slow")
 class ConfigFolderTest {
 
     private final SharedGrid local;

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Grids.class)
 @ParameterizedClass
 @ValueSource(strings = {"6f123ea", "0.1.0"})
+@Tag("slow")
 class EarlierReleasesDataTest {
 
     private static final String DATABASE = "earlier_release";

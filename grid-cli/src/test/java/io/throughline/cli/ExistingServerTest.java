@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -45,6 +46,7 @@ import org.postgresql.replication.LogSequenceNumber;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @ResourceLock(Grids.OWN)
+@Tag("slow")
 class ExistingServerTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

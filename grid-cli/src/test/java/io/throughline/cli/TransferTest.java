@@ -42,6 +42,7 @@ import org.postgresql.PGConnection;
 
 /** Import into a running grid and export out of it. */
 @ExtendWith(Grids.class)
+@Tag("slow")
 class TransferTest {
 
     private final SharedGrid grid;

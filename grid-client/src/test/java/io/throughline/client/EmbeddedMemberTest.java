@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The resilient map over a member in the application's own JVM. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class EmbeddedMemberTest {
 
     @Test

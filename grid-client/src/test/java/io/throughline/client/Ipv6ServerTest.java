@@ -21,10 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shard whose only address in throughline.yaml is one of IPv6. The member has the JVM flags that {@code ./grid up} gives it. */
+@Tag("slow")
 class Ipv6ServerTest {
 
     @TempDir

@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * key, or in the middle of a batch in the database.
  */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class LostUpdateTest {
 
     private static final int INTERLEAVINGS = Integer.getInteger("throughline.interleavings", 1_000);

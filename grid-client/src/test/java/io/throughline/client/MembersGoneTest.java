@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class MembersGoneTest {
 
     /** A putAll of more must not be refused for its own size. */

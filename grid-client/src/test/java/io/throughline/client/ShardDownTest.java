@@ -20,11 +20,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A shard that hangs while every member is well. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class ShardDownTest {
 
     private static final String LIMITS = """

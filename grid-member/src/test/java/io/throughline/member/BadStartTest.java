@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each start that can't succeed ends with one line that says what to correct, and an exit code of its own. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class BadStartTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

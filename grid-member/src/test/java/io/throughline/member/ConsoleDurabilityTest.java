@@ -22,11 +22,13 @@ import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
 /** The page of a member in front of servers that were made by hand, and whose WAL functions raise errors as Aurora's do. */
+@Tag("slow")
 class ConsoleDurabilityTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

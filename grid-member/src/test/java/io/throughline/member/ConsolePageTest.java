@@ -19,12 +19,14 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person can read on the page, which is open all the time, while the grid has to do and things go wrong. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class ConsolePageTest {
 
     private static final String HAS_A_LINE_THAT_RISES = """

@@ -9,11 +9,13 @@ import com.hazelcast.map.IMap;
 import io.throughline.mapstore.Throughline;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The example of docs/guides/embedded.md: this JVM is the application, and a member of the grid itself. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class EmbeddedMemberExampleTest {
 
     @Test

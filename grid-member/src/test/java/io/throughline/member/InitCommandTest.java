@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A first member on servers that exist, whose roles another grid uses already. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class InitCommandTest {
 
     private static final String DATABASE = "founded";

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code init} and {@code doctor} on one server, with the rights that a managed service gives its administrator. */
+@Tag("slow")
 class ManagedServerTest {
 
     private static final String PASSWORD = "s3cret/@";

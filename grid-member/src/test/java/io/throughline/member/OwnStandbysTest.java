@@ -24,10 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code init} and {@code doctor} on a primary and standbys that an operator made with Debian's PostgreSQL and its tools. */
+@Tag("slow")
 class OwnStandbysTest {
 
     private static final Path PROGRAMS = HandMadeServer.installedPrograms();

@@ -28,9 +28,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hazelcast's own members, with the -all jar dropped in and docs/guides/stock-member.md followed. Nothing else is on their class path. */
+@Tag("slow")
 class StockMemberIT {
 
     private static final int MEMBERS = 2;

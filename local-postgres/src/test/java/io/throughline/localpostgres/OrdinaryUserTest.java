@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All other tests run as whoever builds. Where that is root, this one shows that an ordinary user needs nothing. */
+@Tag("slow")
 class OrdinaryUserTest {
 
     private static final TestFolder FOLDER = new TestFolder();

@@ -21,9 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each start that can't be names its cause, and leaves no server and no lock behind. */
+@Tag("slow")
 class StartErrorsTest {
 
     private static final TestFolder FOLDER = new TestFolder();

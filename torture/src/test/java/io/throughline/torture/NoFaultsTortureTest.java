@@ -3,9 +3,11 @@ package io.throughline.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The torture that every build runs: all calls of the map on keys that expire after a second, with no fault. */
+@Tag("slow")
 final class NoFaultsTortureTest {
 
     @Test

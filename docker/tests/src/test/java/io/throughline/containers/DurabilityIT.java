@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ComposeGrid.Once.class)
+@Tag("slow")
 class DurabilityIT {
 
     private static final Duration WAITS_FOR = Duration.ofSeconds(3);

@@ -12,7 +12,7 @@ record Engine(boolean answers, boolean required) {
     /** .ci/run knows a skipped test by its beginning. */
     private static final String MISSING =
             "no container engine answers, or it has no Compose 2, so docker-compose.yml was not"
-                    + " tested. Start Docker, or as root on Debian run .ci/with-engine mvn verify.";
+                    + " tested. Start Docker, or as root on Debian run .ci/with-engine mvn verify -Pslow.";
 
     /** Asks for it, and says aloud where there is none. */
     static Engine find() {

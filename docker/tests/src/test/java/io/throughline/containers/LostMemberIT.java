@@ -4,11 +4,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A member is lost under load. What it was busy with has an unknown outcome; what was acknowledged is there. */
 @ExtendWith(ComposeGrid.Once.class)
+@Tag("slow")
 class LostMemberIT {
 
     /** A silent member is dropped after 10 s, and the client gives up on it after 8 s. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A database node is unplugged under load. */
 @ExtendWith(ComposeGrid.Once.class)
+@Tag("slow")
 class LostNodeIT {
 
     /** As docker/throughline.yaml has it. */

@@ -21,10 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands in the README of the example existing-table, and compares what they print with what it shows. */
+@Tag("slow")
 class ExistingTableTest {
 
     private static final Path EXAMPLES = Path.of("..").toAbsolutePath().normalize();

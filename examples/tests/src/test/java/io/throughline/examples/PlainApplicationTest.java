@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** In a JVM of its own, as an operator starts it. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class PlainApplicationTest {
 
     private static final Path LOG = Path.of("target", "plain-application.log");

@@ -23,9 +23,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The examples that are written for plain Hazelcast. They share one test, because a restart of the grid takes long. */
+@Tag("slow")
 class RestartTest {
 
     private final Path folder = TemporaryFolder.create("throughline-restart-");

@@ -23,11 +23,13 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Calls that come near the limits of members with a heap of 256 MB. {@code FullHeapTest} goes far beyond them. */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class LargeValuesTest {
 
     private final SharedGrid grid;

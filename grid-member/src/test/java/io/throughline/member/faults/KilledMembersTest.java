@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +42,7 @@ class KilledMembersTest {
      * fence the successor writes at once, and the dead member's batch has the last word.
      */
     @Test
+    @Tag("slow")
     void a_batch_that_outlives_its_killed_member_does_not_land_after_the_successors_put() throws Exception {
         List<String> inBatchOrder = keysOfFirstMember(3);
         String gathering = inBatchOrder.get(0);
@@ -103,6 +105,7 @@ class KilledMembersTest {
     }
 
     @Test
+    @Tag("slow")
     void a_grid_whose_members_were_all_killed_serves_again_and_has_fenced_them() {
         String key = grid.freshKey();
         IMap<String, String> kv = grid.client().getMap("kv");

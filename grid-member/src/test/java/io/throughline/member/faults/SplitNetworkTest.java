@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(SharedGrid.Once.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("slow")
 class SplitNetworkTest {
 
     /** The split-brain protection's tolerance of 4 s, a look each second, and the calls that are under way. */

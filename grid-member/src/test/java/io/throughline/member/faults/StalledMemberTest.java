@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * within a few hundred milliseconds of SIGCONT, over the newer value, and their client is told that they succeeded.
  */
 @ExtendWith(SharedGrid.Once.class)
+@Tag("slow")
 class StalledMemberTest {
 
     private static final int QUEUED = 300;

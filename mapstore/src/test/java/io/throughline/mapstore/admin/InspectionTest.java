@@ -22,6 +22,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With each setting really changed on a server that is well otherwise, and changed back. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class InspectionTest {
 
     private static GridDatabase database;

@@ -34,12 +34,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 /** Holds each kind of member to what the list of patches says about it. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class PatchesTest {
 
     private final Logger log = (Logger) LoggerFactory.getLogger(PatchStates.class);

@@ -35,11 +35,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Judges by what members do, and not by what they report, whether a speed-up is at work. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class SpeedUpsOffTest {
 
     private static final String ALL_OFF = Patch.of(Kind.SPEED_UP).stream()

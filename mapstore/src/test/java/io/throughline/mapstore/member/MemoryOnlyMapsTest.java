@@ -15,11 +15,13 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class MemoryOnlyMapsTest {
 
     @Test

@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a member on the real jars of other Hazelcast versions, which the build copies to target/other-hazelcast. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class OtherHazelcastTest {
 
     private record Run(int exitCode, String output) {}

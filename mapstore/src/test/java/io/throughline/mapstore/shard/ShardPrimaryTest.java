@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts that answer, and must not be taken for the primary. */
+@Tag("slow")
 class ShardPrimaryTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * for a host and allow half of that, so they fail if any host waits for another.
  */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class SilentHostTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.postgresql.PGConnection;
@@ -26,6 +27,7 @@ import org.postgresql.replication.PGReplicationStream;
 
 /** Under {@code ANY 1 (*)} every receiver of the WAL can release a commit, but only a physical standby may acknowledge a write. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ForeignReceiverTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Connections that die under a put: its answer is lost by the cut alone, never because the shard was slow to answer. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class CutConnectionTest {
 
     private ProxiedShard shard;

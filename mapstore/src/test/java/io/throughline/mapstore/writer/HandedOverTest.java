@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * once, and the old owner's batch lands after it when the row is let go.
  */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class HandedOverTest {
 
     private static final String SHARD = "shard-1";

@@ -10,10 +10,12 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class HangingSocketTest {
 
     /**

@@ -21,11 +21,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A member that leaves in order fences itself, last of all: whoever starts next has no one to watch. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class LeftInOrderTest {
 
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");

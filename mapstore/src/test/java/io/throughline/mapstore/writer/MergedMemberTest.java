@@ -10,6 +10,7 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * two of one member each merge, and the one whose address comes first in the alphabet stays.
  */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class MergedMemberTest {
 
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");

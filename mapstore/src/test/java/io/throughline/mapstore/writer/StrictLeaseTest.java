@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * is off, the first of these puts are acknowledged after less than a second.
  */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class StrictLeaseTest {
 
     private static final Duration TTL = Duration.ofSeconds(5);

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ class CompatibilityTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"25e2933", "bfccb84", "b78b8bb", "d63f366"})
+    @Tag("slow")
     void the_lists_have_every_name_of_an_earlier_release(String commit) throws IOException, InterruptedException {
         List<String> lists = git(commit, "ls-tree", "--name-only", commit);
 

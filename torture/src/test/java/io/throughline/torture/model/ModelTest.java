@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every interleaving within the bounds. {@code -Dthroughline.model.depth=2} and {@code 3} search larger ones
  * (docs/internals/model.md). The stories stand in this test's output.
  */
+@Tag("slow")
 class ModelTest {
 
     private static final int DEPTH = Integer.getInteger("throughline.model.depth", 1);

@@ -24,11 +24,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The triggers and the table of notes, without a member that reads them. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class ChangeReaderTest {
 
     private static final String NOTES = "SELECT count(*) FROM throughline.change";

@@ -13,10 +13,12 @@ import io.throughline.mapstore.heap.HeapLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class KeptEvictionTest {
 
     @Test

@@ -40,11 +40,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Maps of the format any, on members that cannot deserialize the application's classes. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class SerializedMapsTest {
 
     private static final String MAPS = """

@@ -23,11 +23,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Calls on a whole map whose servers or members fail, or fall behind, while they run. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class InterruptedCallsTest {
 
     private static final String SHARD = "shard-1";

@@ -19,11 +19,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A stock client's queries on a stored JSON map with indexes. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class JsonQueryTest {
 
     /** A plain map cannot read a number with an exponent and no point, or a whole number that is no long. */

@@ -14,12 +14,14 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 
 /** Clusters of one name find each other; only members whose shards are the same may become one. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class MergeFilterTest {
 
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");

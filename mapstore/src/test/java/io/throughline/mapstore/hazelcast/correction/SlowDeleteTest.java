@@ -20,11 +20,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Found by the torture while primaries were replaced: Hazelcast's own deletes end in a NullPointerException. */
 @ExtendWith(SharedShards.class)
+@Tag("slow")
 class SlowDeleteTest {
 
     private static final String SHARD = "shard-1";

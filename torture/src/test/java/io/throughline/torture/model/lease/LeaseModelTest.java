@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches every interleaving of the lease (docs/internals/model.md). The traces are in this test's output. */
+@Tag("slow")
 class LeaseModelTest {
 
     private static final List<Property> PROMISES = List.of(BOUNDED_STALENESS, READ_YOUR_WRITES);
