@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Installs the {@link Patch}es into one member, and reports which of them it has. {@link PatchedNode} has installed those that must be in
@@ -86,8 +87,8 @@ public final class Patches implements AutoCloseable {
     private final NodeEngineImpl engine;
     private final GridConfig config;
     private final PatchStates states;
-    private final Hooks hooks;
     private final boolean joinedAlready;
+    private @Nullable Hooks hooks;
     private volatile boolean hasRecordStores;
     private volatile boolean closed;
 
@@ -95,7 +96,6 @@ public final class Patches implements AutoCloseable {
         this.member = member;
         this.engine = member.engine();
         this.config = config;
-        this.hooks = Hooks.of(engine);
         this.joinedAlready = member.isJoined();
         PatchStates ofPatchedNode = engine.getServiceOrNull(PatchStates.SERVICE_NAME);
         this.states = ofPatchedNode == null ? new PatchStates(config.switchedOff()) : ofPatchedNode;
@@ -136,7 +136,15 @@ public final class Patches implements AutoCloseable {
 
     /** Installs a feature's patch. Must be called before {@link #installCore}, which reports this patch too. */
     public boolean install(Patch patch, Installer installer) {
-        return states.install(() -> installer.putInto(hooks), patch);
+        return states.install(() -> installer.putInto(hooks()), patch);
+    }
+
+    /** Only installers call this, so that a hook which does not link makes a patch missing and does not stop the member. */
+    private Hooks hooks() {
+        if (hooks == null) {
+            hooks = Hooks.of(engine);
+        }
+        return hooks;
     }
 
     /** As {@link #install}, for a patch that misses the maps and clients that a member has already. */
@@ -179,7 +187,7 @@ public final class Patches implements AutoCloseable {
         Predicate<String> maps = config.storedMaps();
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
         hasRecordStores = states.install(
-                () -> GridOperations.putInto(hooks, engine, maps, counts, directHits), OF_MAP_OPERATIONS);
+                () -> GridOperations.putInto(hooks(), engine, maps, counts, directHits), OF_MAP_OPERATIONS);
         if (!hasRecordStores) {
             refuseMapsThatNeedPatches("this Hazelcast differs from 5.7.0");
         }
@@ -188,7 +196,7 @@ public final class Patches implements AutoCloseable {
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
                 OF_STORE_EXECUTOR);
         states.install(PrematureDelete::link, Patch.CONDITIONAL_REMOVE);
-        states.install(() -> ClassAdvice.putInto(hooks.messages(), engine.getNode()), Patch.CLASS_ADVICE);
+        states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
         judgeSettings(settings);
         if (joinedAlready) {
             // The first map keeps Hazelcast's indexes, operations and first record store.

@@ -218,6 +218,7 @@ public final class MemberStores implements AutoCloseable {
     /** Finishes what is under way. To be called when Hazelcast calls no store any more. */
     @Override
     public void close() {
+        core.shards().forEach(MemberShard::endTasks);
         purge.close();
         features.forEach(Feature::close);
         core.shards().forEach(MemberShard::close);

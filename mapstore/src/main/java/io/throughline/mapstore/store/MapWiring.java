@@ -52,7 +52,9 @@ public final class MapWiring {
         GridRecordStore records = features.stream()
                 .map(feature -> feature.newRecordStore(place))
                 .filter(Objects::nonNull)
-                .findFirst()
+                .reduce((one, other) -> {
+                    throw new IllegalStateException("two features want to hold the entries of map " + table.map());
+                })
                 .orElseGet(() -> new GridRecordStore(place));
         features.forEach(feature -> feature.prepare(records));
         return records;

@@ -65,10 +65,16 @@ public final class MemberShard implements AutoCloseable {
         tasks.forEach(Task::start);
     }
 
+    /** A member ends the tasks of all shards first, because closing a failing shard can take as long as a write's timeout. */
+    public void endTasks() {
+        tasks.forEach(Task::close);
+        tasks.clear();
+    }
+
     /** Ends the tasks, finishes the queued writes, and begins to give up the right to write. */
     @Override
     public void close() {
-        tasks.forEach(Task::close);
+        endTasks();
         lanes.close();
         WriterKeeper opened = keeper;
         if (opened != null) {

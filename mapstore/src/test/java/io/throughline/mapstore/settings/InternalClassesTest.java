@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Hazelcast may change its internal classes in any version, so using another one must be a visible decision. */
@@ -14,15 +16,16 @@ class InternalClassesTest {
 
     private static final Path LIST = Path.of("hazelcast-internals.txt");
 
-    /** Matches up to the dollar sign of a nested class, which therefore counts as its outer class. */
-    private static final Pattern INTERNAL = Pattern.compile("com/hazelcast/(\\w+/)*(impl|internal)/[\\w/]+");
+    /** A nested class counts as its outer class. */
+    private static final Pattern INTERNAL =
+            Pattern.compile("com/hazelcast/(\\w+/)*(impl|internal)/([a-z]\\w*/)*[A-Z]\\w*");
 
     @Test
     void the_list_has_exactly_the_internal_classes_that_the_code_uses() throws IOException {
         List<String> listed = Files.readAllLines(LIST).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
-        List<String> used = HazelcastLinks.read().orElseThrow().links().stream()
+        List<String> used = Stream.concat(HazelcastLinks.read().orElseThrow().links().stream(), imports().stream())
                 .flatMap(link -> INTERNAL.matcher(link).results())
                 .map(found -> found.group().replace('/', '.'))
                 .distinct()
@@ -35,5 +38,20 @@ class InternalClassesTest {
                 .as("Nothing uses these classes, so remove them from mapstore/%s", LIST)
                 .isEmpty();
         assertThat(listed).isSorted().doesNotHaveDuplicates();
+    }
+
+    /** The compiler copies constants, such as the types of messages, so their classes are not among the links. */
+    private static List<String> imports() throws IOException {
+        List<String> lines = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                lines.addAll(Files.readAllLines(file));
+            }
+        }
+        return lines.stream()
+                .filter(line -> line.startsWith("import "))
+                .map(line -> line.replace('.', '/'))
+                .toList();
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * change is dropped in the same way, and the proven time passes a poll only when its drops are done. Whatever could hide a change ends the
  * lease, which leaves the proven time where it is. docs/internals/model.md shows what breaks without each rule.
  *
- * <p>The feed's thread calls the package's methods. The ones are thread-safe.
+ * <p>{@link #provenMillis} and {@link #doubt} are thread-safe. Only the feed's thread calls the other methods.
  */
 final class TableLeases {
 

@@ -80,7 +80,7 @@ final class RefreshAhead implements MapFeature {
 
     @Override
     public void prepare(GridRecordStore records) {
-        records.setReadListener(this::read);
+        records.addReadListener(this::read);
     }
 
     /** Called on the partition's thread when an entry was read. */

@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private final AtomicInteger loading = new AtomicInteger();
     private final TransactionLocks transactionLocks;
     private OperationQueue queue;
-    private @Nullable ReadListener readListener;
+    private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
     private Map<Data, Object> asIfInMemory = Map.of();
 
@@ -102,8 +103,9 @@ public class GridRecordStore extends DefaultRecordStore {
         return new OperationQueue(operations, transactionLocks, this::operationEnded);
     }
 
-    public void setReadListener(ReadListener listener) {
-        readListener = listener;
+    public void addReadListener(ReadListener listener) {
+        readListeners =
+                Stream.concat(readListeners.stream(), Stream.of(listener)).toList();
     }
 
     /** Sets who loads the whole map. Hazelcast asks that of the owner of the partition of the map's name. */
@@ -315,8 +317,8 @@ public class GridRecordStore extends DefaultRecordStore {
     @Override
     public void accessRecord(Data key, Record record, long now) {
         super.accessRecord(key, record, now);
-        if (readListener != null) {
-            readListener.read(this, key, record, now);
+        for (ReadListener listener : readListeners) {
+            listener.read(this, key, record, now);
         }
     }
 

@@ -28,7 +28,7 @@ public final class ContextHook {
     private final MapServiceContext hazelcasts;
     private final MapService service;
     private volatile Function<MapPartition, @Nullable RecordStore<?>> recordStores = place -> null;
-    private volatile UnaryOperator<QueryEngine> queries = UnaryOperator.identity();
+    private volatile Function<QueryEngine, QueryEngine> queries = Function.identity();
 
     ContextHook(MapServiceContext hazelcasts) {
         this.hazelcasts = hazelcasts;
@@ -52,8 +52,8 @@ public final class ContextHook {
     }
 
     /** The member's one query engine cannot be replaced, because it also fills query caches, which follow the events of memory. */
-    public void wrapQueriesOfTransactions(UnaryOperator<QueryEngine> wrapper) {
-        queries = wrapper;
+    public synchronized void wrapQueriesOfTransactions(UnaryOperator<QueryEngine> wrapper) {
+        queries = queries.andThen(wrapper);
     }
 
     /** Returns the service for a transaction's map, which asks it for nothing but the context (5.7.0). */
