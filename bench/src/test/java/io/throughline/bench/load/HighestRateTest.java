@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Against a map that answers 600 operations a second and no more. */
+@Tag("slow")
 final class HighestRateTest {
 
     private static final Dataset DATASET = new Dataset(5_000, 100, HotKeys.NONE, 0.9, 1);
