@@ -200,7 +200,7 @@ class ManagedServerTest {
                 .findings();
 
         assertThat(findings).extracting(Finding::level).containsOnly(Finding.Level.FINE);
-        assertThat(findings).extracting(Finding::check).containsExactly("durability", "settings");
+        assertThat(findings).extracting(Finding::check).containsExactly("durability", "settings", "connections");
         assertThat(findings.get(0).text()).contains(Durability.PROVIDER.promise());
         assertThat(findings.get(1).text()).startsWith("not looked at: ");
     }

@@ -150,6 +150,11 @@ public final class ServerCheck {
                     "settings",
                     Level.FINE,
                     () -> new ServerSettings(config, where, findings).check(connection, primary));
+            look(
+                    where,
+                    "connections",
+                    Level.FINE,
+                    () -> findings.add(ConnectionLimits.check(connection, config, shard, where)));
             if (config.durability() != Durability.PROVIDER) {
                 look(where, "disk", Level.FINE, () -> new ServerDisk(where, findings).check(connection));
             }

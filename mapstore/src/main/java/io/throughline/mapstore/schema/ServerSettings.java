@@ -1,6 +1,5 @@
 package io.throughline.mapstore.schema;
 
-import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.Finding;
@@ -23,16 +22,13 @@ final class ServerSettings {
             SELECT name, CASE WHEN name LIKE 'tcp%' THEN reset_val ELSE setting END
             FROM pg_settings
             WHERE name IN ('wal_sender_timeout', 'wal_receiver_timeout', 'tcp_keepalives_idle', 'max_slot_wal_keep_size',
-                           'max_connections', 'synchronous_commit', 'synchronous_standby_names', 'checkpoint_timeout',
+                           'synchronous_commit', 'synchronous_standby_names', 'checkpoint_timeout',
                            'autovacuum', 'log_statement')""";
 
     private static final String HAS_SLOTS = "SELECT EXISTS (SELECT FROM pg_replication_slots WHERE NOT temporary)";
 
     private static final int LONGEST_KEEPALIVE_SECONDS = 60;
     private static final int SHORTEST_CHECKPOINT_SECONDS = 600;
-
-    /** Where a connection was given up its session may still be at work beside the next one. */
-    private static final int SESSIONS_OF_A_CONNECTION = 2;
 
     private final GridConfig config;
     private final String subject;
@@ -58,14 +54,10 @@ final class ServerSettings {
         if (config.durability() != Durability.PROVIDER && Queries.holds(connection, HAS_SLOTS)) {
             judgeSlots(settings);
         }
-        judgeConnections(settings);
         judgeSpeed(settings, primary);
         if (findings.size() == before) {
             findings.add(new Finding(
-                    Level.FINE,
-                    subject,
-                    "settings",
-                    "timeouts, slots, connections and checkpoints are as they should be"));
+                    Level.FINE, subject, "settings", "timeouts, slots and checkpoints are as they should be"));
         }
     }
 
@@ -103,23 +95,6 @@ final class ServerSettings {
                     "slots",
                     "max_slot_wal_keep_size is -1: the WAL that is kept for a standby that stays away fills the disk, and"
                             + " the server stops. " + set("max_slot_wal_keep_size", "4GB"));
-        }
-    }
-
-    private void judgeConnections(Map<String, String> settings) {
-        int ofAMember = config.connections().poolSize()
-                + (config.readsFromStandbys() ? config.read().lanes() : 0)
-                + (config.hasScannedMaps() ? ConnectionsConfig.FOR_SCANS : 0);
-        int needed = config.members() * ofAMember * SESSIONS_OF_A_CONNECTION;
-        int most = number(settings, "max_connections");
-        if (most < needed) {
-            costs(
-                    "connections",
-                    "max_connections is " + most + ", and " + config.members() + " members may need " + needed
-                            + ", without any client: more are turned away. Lower connections.pool-size in "
-                            + config.file() + ", or "
-                            + (config.durability() == Durability.PROVIDER ? "set" : "ALTER SYSTEM SET")
-                            + " max_connections = " + 2 * needed + ", and restart it");
         }
     }
 

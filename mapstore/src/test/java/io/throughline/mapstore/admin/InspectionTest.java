@@ -2,6 +2,7 @@ package io.throughline.mapstore.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.binaries.Platform;
@@ -68,7 +69,7 @@ class InspectionTest {
         assertThat(servers.findings().stream()
                         .filter(finding -> finding.subject().equals(primary()))
                         .map(Finding::check))
-                .containsExactly("replication", "settings", "disk");
+                .containsExactly("replication", "settings", "connections", "disk");
         assertThat(servers.clocks())
                 .hasSize(6)
                 .allSatisfy((server, ahead) -> assertThat(ahead).isBetween(-900L, 900L));
@@ -218,6 +219,39 @@ class InspectionTest {
     }
 
     @Test
+    void the_sum_of_connections_says_how_many_resilient_clients_fit() {
+        GridConfig scanned = database.config(database.yaml() + "whole-map-calls: stored\n");
+
+        assertThat(Inspection.ofServers(scanned).findings())
+                .filteredOn(finding -> finding.check().equals("connections"))
+                .hasSize(6)
+                .allSatisfy(
+                        finding -> assertThat(finding.text()).contains("may need 48", "room for 18 resilient clients"));
+    }
+
+    @Test
+    void reserved_connections_are_not_counted_as_free() {
+        assertThat(wrong(database.config(database.yaml() + "connections: {pool-size: 33}\n")))
+                .hasSize(6)
+                .allSatisfy(
+                        finding -> assertThat(finding.text()).contains("may need 198", "SET max_connections = 399"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ROLE", "DATABASE"})
+    void a_connection_limit_below_the_sum_is_named(String kind) {
+        String alter = "ALTER %s \"%s\" CONNECTION LIMIT "
+                .formatted(kind, kind.equals("ROLE") ? "throughline" : database.name());
+        database.execute("shard-1", alter + 29);
+        try {
+            assertOnly(Level.COSTS_SPEED, "connections", alter + 60, wrong(config));
+        } finally {
+            database.execute("shard-1", alter + -1);
+            await().until(() -> wrong(config), List::isEmpty); // The standbys follow a moment later.
+        }
+    }
+
+    @Test
     void a_server_that_answers_nothing_and_too_few_connections() throws IOException {
         try (Socket silent = new Socket()) {
             silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)); // and listens to nobody
@@ -233,8 +267,8 @@ class InspectionTest {
             assertThat(wrong)
                     .filteredOn(finding -> finding.check().equals("connections"))
                     .hasSize(6)
-                    .allMatch(
-                            finding -> finding.text().startsWith("max_connections is 200, and 3 members may need 300"));
+                    .allMatch(finding -> finding.text()
+                            .startsWith("max_connections is 200, of which 3 are reserved. The members may need 300"));
         }
     }
 }
