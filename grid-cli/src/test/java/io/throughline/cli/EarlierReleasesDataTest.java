@@ -1,6 +1,7 @@
 package io.throughline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.config.Config;
@@ -8,6 +9,9 @@ import com.hazelcast.config.YamlConfigBuilder;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.listener.EntryEvictedListener;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
@@ -23,25 +27,27 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This version opens what earlier releases stored (docs/reference/compatibility.md). The data's README says how they made it. */
 @ExtendWith(Grids.class)
-@ParameterizedClass
-@ValueSource(strings = {"6f123ea", "0.1.0"})
 @Tag("slow")
 class EarlierReleasesDataTest {
 
@@ -51,22 +57,25 @@ class EarlierReleasesDataTest {
     private static final int FIRST_PORT = 6901;
 
     private static final List<String> MAPS = List.of("kv", "documents", "blobs");
+    private static final List<String> MAPS_SINCE_0_2_0 = List.of(
+            "objects", "orders-2025", "orders-2026", "carts", "codes", "devices", "prices", "customers", "products");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Path data;
     private final GridDirectory beside;
     private final GridDirectory directory;
+    private Path data = Path.of("");
+
+    @SuppressWarnings("NullAway.Init") // Each test begins with open.
     private HazelcastInstance member;
 
-    EarlierReleasesDataTest(String release, SharedGrid grid, @TempDir Path folder) {
-        this.data = Path.of("src/test/resources/releases", release);
+    EarlierReleasesDataTest(SharedGrid grid, @TempDir Path folder) {
         this.beside = GridDirectory.at(grid.directory());
         this.directory = GridDirectory.at(folder);
     }
 
     /** Its rows on the shards of the grid that runs, its files with the addresses of these, and a member of today's. */
-    @BeforeEach
-    void open() throws IOException, SQLException {
+    private void open(String release) throws IOException, SQLException {
+        data = Path.of("src/test/resources/releases", release);
         GridState state = beside.existingState();
         Files.createDirectories(directory.config());
         String yaml = Files.readString(data.resolve("throughline.yaml"))
@@ -113,8 +122,10 @@ class EarlierReleasesDataTest {
         }
     }
 
-    @Test
-    void is_read_written_audited_exported_and_imported() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"6f123ea", "0.1.0", "0.2.0"})
+    void is_read_written_audited_exported_and_imported(String release) throws IOException, SQLException {
+        open(release);
         for (String map : MAPS) {
             assertThat(read(map)).as("rows of " + map).isEqualTo(stored(map));
             assertThat(exported(map)).as("export of " + map).isEqualTo(stored(map));
@@ -148,6 +159,85 @@ class EarlierReleasesDataTest {
             }
         }
         audit();
+    }
+
+    @Test
+    void each_kind_of_table_of_0_2_0_is_read_exported_and_imported() throws IOException, SQLException {
+        open("0.2.0");
+        assertEntriesOfEachKind();
+
+        for (String map : MAPS_SINCE_0_2_0) {
+            assertThat(exported(map)).as("export of " + map).isEqualTo(stored(map));
+            for (String file : List.of(map + ".ndjson", map + ".csv")) {
+                if (Files.exists(data.resolve(file))) { // A map of the format any has no CSV.
+                    member.getMap(map).clear();
+                    assertThat(member.getMap(map).size()).isZero();
+                    grid("import", map, copied(file).toString());
+                    assertThat(toTheDay(exported(map))).as("import of " + file).isEqualTo(toTheDay(stored(map)));
+                }
+            }
+        }
+        assertEntriesOfEachKind();
+        grid("audit");
+        assertChangesBySqlAreSeen();
+    }
+
+    /** An imported entry expires later than its file says, by as long as its write took. */
+    private static List<String> toTheDay(Set<String> lines) {
+        return lines.stream().map(line -> line.replaceFirst("T[0-9:.]+Z", "")).toList();
+    }
+
+    /** These are the entries of writer/Writes.java. No client has sent their Compact schemas to this member. */
+    private void assertEntriesOfEachKind() {
+        GenericRecord ada = (GenericRecord) get("objects", 17L);
+        assertThat(ada.getString("name")).isEqualTo("Ada");
+        assertThat(ada.getGenericRecord("address").getString("city")).isEqualTo("London");
+        assertThat(get("objects", 17)).isEqualTo(LocalDate.of(1815, 12, 10));
+        assertThat(get(
+                        "objects",
+                        GenericRecordBuilder.compact("Seat").setInt32("row", 7).build()))
+                .isEqualTo("taken");
+        assertThat(get("objects", "direct")).isEqualTo(1.5);
+
+        assertThat(get("orders-2025", 1L)).isEqualTo("delivered");
+        assertThat(get("orders-2026", 1L)).isEqualTo("open");
+        assertThat(member.getMap("orders-2026").get(2L)).isNull();
+        assertThat(get("carts", "anna")).isEqualTo(List.of("tea", "milk"));
+        assertThat(get("devices", new UUID(1, 2))).isEqualTo("printer");
+
+        assertThat(member.getMap("codes").keySet()).containsOnly("permanent", "lasting", "direct");
+        assertThat(get("codes", "lasting")).isEqualTo("for decades");
+        assertThat(member.getMap("codes").get("expired")).isNull();
+
+        assertThat(get("prices", 1)).isEqualTo("changed by SQL");
+        assertThat(get("customers", 1L)).hasToString("{\"id\":1,\"name\":\"Ada\",\"balance\":0.00}");
+        assertThat(get("customers", 2L)).hasToString("{\"id\":2,\"name\":\"Grace\",\"balance\":7.50}");
+        assertThat(((GenericRecord) get("products", "tea")).getInt32("stock")).isEqualTo(12);
+    }
+
+    /** A time to live would end with the event "expired". Only the change feed evicts. */
+    private void assertChangesBySqlAreSeen() {
+        Set<String> evicted = ConcurrentHashMap.newKeySet();
+        for (String map : List.of("prices", "customers")) {
+            member.getMap(map)
+                    .addEntryListener((EntryEvictedListener<Object, Object>) event -> evicted.add(map), false);
+        }
+        List<GridState.Shard> shards = beside.existingState().shards();
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            get("prices", 1);
+            get("customers", 1L);
+            for (GridState.Shard shard : shards) {
+                sql(shard, DATABASE, "UPDATE prices.entries SET value = 'changed today'");
+            }
+            sql(shards.get(0), DATABASE, "UPDATE customers SET full_name = 'Lovelace'");
+            assertThat(evicted).containsOnly("prices", "customers");
+            assertThat(get("prices", 1)).isEqualTo("changed today");
+            assertThat(get("customers", 1L)).asString().contains("Lovelace");
+        });
+    }
+
+    private Object get(String map, Object key) {
+        return Objects.requireNonNull(member.getMap(map).get(key), map + " lacks the key " + key);
     }
 
     private void audit() {

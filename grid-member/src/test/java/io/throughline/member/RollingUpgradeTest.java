@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.Shard;
+import io.throughline.member.pages.MemberPages;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,57 +43,101 @@ class RollingUpgradeTest {
     private final List<MemberProcess> members = new ArrayList<>();
     private final Map<String, String> written = new HashMap<>();
 
-    @Test
-    void a_grid_of_earlier_releases_is_restarted_member_by_member(SharedGrid beside, @TempDir Path temporary)
-            throws Exception {
-        List<Path> firstRelease = EarlierRelease.FIRST.buildIn(temporary);
-        List<Path> version010 = EarlierRelease.VERSION_0_1_0.buildIn(temporary);
+    private final SharedGrid beside;
+
+    RollingUpgradeTest(SharedGrid beside) {
+        this.beside = beside;
+    }
+
+    @BeforeEach
+    void create_the_databases() {
         for (Shard shard : beside.shards().shards()) {
             beside.sql(shard.name()).update("CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
         }
         folder.writeConfig(new GridFolder.MemberConfig(
                 folder.configDirectory(), DATABASE, beside.shards(), folder.memberAddresses(), yaml -> yaml));
-        folder.keepWhatTheFirstReleaseKnows();
-        try {
-            for (int number = 1; number <= MEMBERS; number++) {
-                members.add(
-                        folder.member(number).classPath(firstRelease).start().awaitJoined(READY_WITHIN));
-            }
-            awaitReady();
-            HazelcastInstance client = client(beside);
-            try (Load load = new Load(client.getMap("kv"))) {
-                IMap<String, String> kv = client.getMap("kv");
-                writeAndRead(kv);
+    }
 
-                restart(1, folder.member(1));
-                writeAndRead(kv);
-                restart(2, folder.member(2).classPath(firstRelease)); // it failed, before its turn had come
-                writeAndRead(kv);
-                restart(3, folder.member(3).classPath(firstRelease)); // let in by the oldest, which is a new one
-                writeAndRead(kv);
-                restart(2, folder.member(2).classPath(version010)); // three versions are in the cluster now
-                writeAndRead(kv);
-                restart(3, folder.member(3));
-                writeAndRead(kv);
-                restart(1, folder.member(1)); // let in by the oldest, which is of version 0.1.0
-                writeAndRead(kv);
-                restart(2, folder.member(2));
-                writeAndRead(kv);
-
-                load.assertAllWritten();
-                kv.evictAll();
-                assertThat(kv.getAll(written.keySet())).isEqualTo(written);
-            } finally {
-                client.shutdown();
-            }
-        } finally {
-            members.forEach(MemberProcess::kill);
-            beside.shards()
-                    .shards()
-                    .forEach(shard ->
-                            beside.sql(shard.name()).update("DROP DATABASE IF EXISTS " + DATABASE + " WITH (FORCE)"));
-            folder.close();
+    @AfterEach
+    void remove_the_grid() {
+        members.forEach(MemberProcess::kill);
+        for (Shard shard : beside.shards().shards()) {
+            beside.sql(shard.name()).update("DROP DATABASE IF EXISTS " + DATABASE + " WITH (FORCE)");
         }
+        folder.close();
+    }
+
+    @Test
+    void a_grid_of_earlier_releases_is_restarted_member_by_member(@TempDir Path temporary) throws Exception {
+        List<Path> firstRelease = EarlierRelease.FIRST.buildIn(temporary);
+        List<Path> version010 = EarlierRelease.VERSION_0_1_0.buildIn(temporary);
+        folder.keepWhatTheFirstReleaseKnows();
+        start(firstRelease);
+        HazelcastInstance client = client();
+        try (Load load = new Load(client.getMap("kv"))) {
+            IMap<String, String> kv = client.getMap("kv");
+            writeAndRead(kv);
+
+            restart(1, folder.member(1));
+            writeAndRead(kv);
+            restart(2, folder.member(2).classPath(firstRelease)); // it failed, before its turn had come
+            writeAndRead(kv);
+            restart(3, folder.member(3).classPath(firstRelease)); // let in by the oldest, which is a new one
+            writeAndRead(kv);
+            restart(2, folder.member(2).classPath(version010)); // three versions are in the cluster now
+            writeAndRead(kv);
+            restart(3, folder.member(3));
+            writeAndRead(kv);
+            restart(1, folder.member(1)); // let in by the oldest, which is of version 0.1.0
+            writeAndRead(kv);
+            restart(2, folder.member(2));
+            writeAndRead(kv);
+
+            load.assertAllWritten();
+            kv.evictAll();
+            assertThat(kv.getAll(written.keySet())).isEqualTo(written);
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    /** Releases before 0.2.0 refuse these maps, so they cannot be part of the other test's cluster. */
+    @Test
+    void a_grid_of_0_2_0_serves_each_kind_of_table_while_it_is_upgraded(@TempDir Path temporary) throws Exception {
+        List<Path> version020 = EarlierRelease.VERSION_0_2_0.buildIn(temporary);
+        TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
+        folder.keepWhatTheFirstReleaseKnows();
+        tables.declareIn(folder.configDirectory().resolve("throughline.yaml"));
+        start(version020);
+        HazelcastInstance client = client();
+        try (Load load = new Load(client.getMap("kv"))) {
+            tables.write(client);
+            for (int number = 1; number <= MEMBERS; number++) {
+                restart(number, folder.member(number));
+                tables.assertWritten(client);
+                tables.write(client);
+                tables.assertWritten(client);
+                tables.assertChangesBySqlAreSeen(client);
+                assertEachMemberOffersItsPages(client);
+            }
+            load.assertAllWritten();
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    private static void assertEachMemberOffersItsPages(HazelcastInstance client) throws IOException {
+        for (Member member : client.getCluster().getMembers()) {
+            assertThat(new PagesOverHazelcast(client, member.getAddress()).read(MemberPages.METRICS))
+                    .contains("throughline_");
+        }
+    }
+
+    private void start(List<Path> release) {
+        for (int number = 1; number <= MEMBERS; number++) {
+            members.add(folder.member(number).classPath(release).start().awaitJoined(READY_WITHIN));
+        }
+        awaitReady();
     }
 
     private void restart(int number, MemberProcessBuilder next) {
@@ -163,7 +212,7 @@ class RollingUpgradeTest {
         }
     }
 
-    private HazelcastInstance client(SharedGrid beside) {
+    private HazelcastInstance client() {
         ClientConfig config = beside.clientConfig();
         config.getNetworkConfig().setAddresses(folder.memberAddresses());
         return HazelcastClient.newHazelcastClient(config);

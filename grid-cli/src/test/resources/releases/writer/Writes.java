@@ -1,0 +1,95 @@
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientKeyedMap;
+import io.throughline.client.ResilientMap;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** Writes entries with a release's own clients. The arguments are throughline.yaml, and the only member's address and process id. */
+final class Writes {
+
+    private static final Duration DECADES = Duration.ofDays(40 * 365);
+
+    public static void main(String[] arguments) throws Exception {
+        ClientConfig config = new ClientConfig().setClusterName("throughline");
+        config.getNetworkConfig().addAddress(arguments[1]).getAutoDetectionConfig().setEnabled(false);
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
+        try (ResilientGrid grid = ResilientGrid.open(client, Path.of(arguments[0]))) {
+            writePlainly(client);
+            writeResiliently(grid, arguments[2]);
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    private static void writePlainly(HazelcastInstance client) {
+        client.getMap("kv").set("deleted", "text");
+        client.getMap("documents").set("deleted", new HazelcastJsonValue("{}"));
+        client.getMap("blobs").set("deleted", new byte[] {1});
+        List.of("kv", "documents", "blobs").forEach(map -> client.getMap(map).delete("deleted"));
+
+        GenericRecord address = GenericRecordBuilder.compact("Address").setString("city", "London").build();
+        GenericRecord ada = GenericRecordBuilder.compact("Person")
+                .setString("name", "Ada")
+                .setGenericRecord("address", address)
+                .build();
+        client.getMap("objects").set(17L, ada);
+        client.getMap("objects").set(17, LocalDate.of(1815, 12, 10));
+        client.getMap("objects").set(GenericRecordBuilder.compact("Seat").setInt32("row", 7).build(), "taken");
+
+        client.getMap("orders-2025").set(1L, "delivered");
+        client.getMap("orders-2026").set(1L, "open");
+        client.getMap("orders-2026").set(2L, "cancelled");
+        client.getMap("carts").set("anna", new ArrayList<>(List.of("tea", "milk")));
+        client.getMap("devices").set(new UUID(1, 2), "printer");
+        client.getMap("codes").set("permanent", "for ever");
+        client.getMap("codes").set("lasting", "for decades", DECADES.toDays(), TimeUnit.DAYS);
+        client.getMap("prices").set(1, "9.90");
+        client.getMap("prices").set(2, "4.50");
+        client.getMap("customers").set(1L, new HazelcastJsonValue("{\"name\": \"Ada\"}"));
+        client.getMap("products").set("tea", GenericRecordBuilder.compact("Product").setInt32("stock", 12).build());
+    }
+
+    /** While the member is paused, the resilient maps write directly to the shards. */
+    private static void writeResiliently(ResilientGrid grid, String member) throws Exception {
+        ResilientMap<String> kv = grid.map("kv");
+        ResilientMap<String> codes = grid.map("codes");
+        ResilientMap<Object> objects = grid.map("objects");
+        ResilientKeyedMap<Long, String> orders = grid.map("orders-2026", Long.class);
+        ResilientKeyedMap<Long, HazelcastJsonValue> customers = grid.map("customers", Long.class);
+        for (int i = 0; i < 4; i++) {
+            kv.put("attempt-" + i, "through the cache");
+            kv.put("gone-" + i, "for a while");
+        }
+        kv.replace("attempt-1", "through the cache", "decided by the shard");
+        kv.remove("gone-0");
+        kv.putIfAbsent("attempt-4", "was absent");
+
+        signal("-STOP", member);
+        kv.put("attempt-2", "past the cache");
+        kv.remove("gone-1");
+        kv.put("attempt-5", "past the cache, and new");
+        codes.put("direct", "past the cache", DECADES);
+        objects.put("direct", 1.5);
+        orders.remove(2L);
+        customers.put(2L, new HazelcastJsonValue("{\"name\": \"Grace\", \"balance\": 7.5}"));
+        signal("-CONT", member);
+        kv.put("attempt-3", "through the cache again");
+    }
+
+    private static void signal(String signal, String process) throws Exception {
+        if (new ProcessBuilder("kill", signal, process).inheritIO().start().waitFor() != 0) {
+            throw new IllegalStateException("kill " + signal + " " + process + " failed");
+        }
+    }
+}
