@@ -12,11 +12,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The first line of status, with the setting on which an answer rests really changed. */
 @ExtendWith(Grids.class)
+@Tag("slow")
 class StatusTest {
 
     private final SharedGrid grid;
