@@ -17,11 +17,11 @@ import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,7 +37,7 @@ class LaneTest {
 
     private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
-    private final List<List<String>> batches = Collections.synchronizedList(new ArrayList<>());
+    private final List<List<String>> batches = new CopyOnWriteArrayList<>();
     private final Set<String> onTheirWay = ConcurrentHashMap.newKeySet();
     private final CountDownLatch firstBatchMayEnd = new CountDownLatch(1);
     private final CountDownLatch firstBatchBegan = new CountDownLatch(1);
