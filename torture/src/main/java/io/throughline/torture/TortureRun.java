@@ -79,7 +79,7 @@ final class TortureRun {
                 feed.start();
             }
             Roster roster = openClients(grid, clock);
-            awaitWell(grid); // partitions move while the member within an application joins
+            awaitWell(grid);
             crew.start();
             Optional<Nemesis> nemesis = nemesis(grid, clock);
             List<String> ailments;

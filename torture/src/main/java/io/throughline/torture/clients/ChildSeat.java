@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /** Held by a client in a process of its own, and by the next when that has ended, as a member does that was fenced. */
 final class ChildSeat implements Seat {
 
-    private static final long READY_SECONDS = 60;
+    private static final long READY_SECONDS = 120;
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Supplier<ChildClient> start;

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Starts clients in processes of their own.
@@ -40,13 +42,17 @@ public record Children(String python, Path folder, ValueTexts values) {
         options.addAll(grid.embeddedJvmOptions());
         options.addAll(List.of(
                 "-Dlogback.configurationFile=io/throughline/cli/logback.xml", "-Dhazelcast.logging.type=slf4j"));
-        List<String> arguments = List.of(
+        // Only the first member waits for its partitions. Its successors follow a fault, and work while they join.
+        AtomicBoolean first = new AtomicBoolean(true);
+        Supplier<List<String>> arguments = () -> List.of(
                 grid.local().directory().config().toString(),
                 Integer.toString(grid.embeddedPort()),
                 Long.toString(clock.origin()),
                 values.name(),
-                Boolean.toString(nearCache));
-        List<String> command = JavaCommand.of(options, List.of(), EmbeddedClient.class, arguments);
+                Boolean.toString(nearCache),
+                Boolean.toString(first.getAndSet(false)));
+        Supplier<List<String>> command =
+                () -> JavaCommand.of(options, List.of(), EmbeddedClient.class, arguments.get());
         return seat(ClientKind.EMBEDDED, command, numbers, clock);
     }
 
@@ -59,12 +65,12 @@ public record Children(String python, Path folder, ValueTexts values) {
                 Long.toString(clock.origin()),
                 values.name()));
         command.addAll(grid.local().directory().existingState().memberAddresses());
-        return seat(ClientKind.PYTHON, command, numbers, clock);
+        return seat(ClientKind.PYTHON, () -> command, numbers, clock);
     }
 
-    private Seat seat(ClientKind kind, List<String> command, IntSupplier numbers, RunClock clock) {
+    private Seat seat(ClientKind kind, Supplier<List<String>> command, IntSupplier numbers, RunClock clock) {
         ChildSeat seat =
-                new ChildSeat(() -> ChildClient.start(numbers.getAsInt(), kind, clock, process(kind, command)));
+                new ChildSeat(() -> ChildClient.start(numbers.getAsInt(), kind, clock, process(kind, command.get())));
         if (!seat.awaitReady()) {
             seat.close();
             throw new CommandFailed(ExitCode.FAILED, "The " + name(kind) + " client didn't start; see " + log(kind));

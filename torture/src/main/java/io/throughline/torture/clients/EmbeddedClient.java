@@ -2,6 +2,8 @@ package io.throughline.torture.clients;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.partition.Partition;
+import com.hazelcast.partition.PartitionService;
 import io.throughline.mapstore.Throughline;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.MapName;
@@ -24,12 +26,13 @@ public final class EmbeddedClient {
 
     private static final int THREADS = 16;
     private static final int FENCED = 1;
+    private static final long LOOK_MILLIS = 200;
 
     private EmbeddedClient() {}
 
     /**
-     * @param arguments folder of the configuration, port of the member, origin of the run's clock, {@link ValueTexts}, and whether the
-     *     member has a Near Cache
+     * @param arguments folder of the configuration, port of the member, origin of the run's clock, {@link ValueTexts}, whether the
+     *     member has a Near Cache, and whether it waits for its partitions
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -43,6 +46,9 @@ public final class EmbeddedClient {
         HazelcastInstance member = Boolean.parseBoolean(arguments[4])
                 ? joinWithNearCaches(throughline, config, clock)
                 : throughline.join(config);
+        if (Boolean.parseBoolean(arguments[5])) {
+            awaitPartitions(member.getPartitionService());
+        }
         TimedCalls calls = new TimedCalls(
                 CallsByMap.of(ValueTexts.valueOf(arguments[3]), (map, values) -> new MapCalls(member, map, values)),
                 clock);
@@ -52,6 +58,19 @@ public final class EmbeddedClient {
         }
         member.shutdown();
         System.exit(0);
+    }
+
+    /**
+     * A join returns before any partition has moved, and the other members' health shows the moves up to a second late. Calls during
+     * the moves could end as UNKNOWN PARTITION_MOVED or run twice, which the checker excuses only after a fault.
+     */
+    private static void awaitPartitions(PartitionService partitions) throws InterruptedException {
+        while (partitions.getPartitions().stream()
+                        .map(Partition::getOwner)
+                        .noneMatch(owner -> owner != null && owner.localMember())
+                || !partitions.isClusterSafe()) {
+            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        }
     }
 
     private static HazelcastInstance joinWithNearCaches(Throughline throughline, Config config, RunClock clock) {
