@@ -15,7 +15,7 @@ final class Tortures {
 
     private Tortures() {}
 
-    /** Returns the JSON report of a run with these options, and fails the test unless the run has passed. */
+    /** Returns the JSON report of a run with these options, and fails the test unless the run has passed and its faults have struck. */
     static JsonNode passed(String... options) throws IOException {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
@@ -28,6 +28,8 @@ final class Tortures {
         System.out.println(err + out.toString());
 
         assertThat(exitCode).as(err + out.toString()).isZero();
-        return new ObjectMapper().readTree(out.toString());
+        JsonNode report = new ObjectMapper().readTree(out.toString());
+        assertThat(report.path("faults")).allMatch(fault -> fault.path("struck").booleanValue(), "has struck");
+        return report;
     }
 }

@@ -7,8 +7,9 @@ package io.throughline.torture.history;
  * @param target what it was done to
  * @param begun ns, on the clock of {@link Operation}
  * @param ended when it was over, at least {@code begun}; of a fault that was not healed, the end of the run
+ * @param struck false if the fault was tried and did not happen; {@code target} then says why
  */
-public record Fault(String name, String target, long begun, long ended) {
+public record Fault(String name, String target, long begun, long ended, boolean struck) {
 
     public Fault {
         if (ended < begun) {

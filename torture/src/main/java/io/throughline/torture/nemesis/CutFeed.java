@@ -4,8 +4,10 @@ import io.throughline.cli.shards.NodeConnections;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ final class CutFeed implements FaultInjector {
 
     private final GridConfig config;
     private @Nullable Thread cutter;
+    private volatile boolean hasCut;
 
     CutFeed(GridConfig config) {
         this.config = config;
@@ -28,6 +31,7 @@ final class CutFeed implements FaultInjector {
     @Override
     public String begin(int target) {
         ShardConfig shard = config.shards().get(target % config.shards().size());
+        hasCut = false;
         Thread thread = new Thread(() -> cut(shard), "cut-feed");
         thread.start();
         cutter = thread;
@@ -40,13 +44,22 @@ final class CutFeed implements FaultInjector {
             try (Connection connection = NodeConnections.of(config).primary(shard, ANSWER_SECONDS);
                     Statement statement = connection.createStatement()) {
                 while (!Thread.currentThread().isInterrupted()) {
-                    statement.execute(TERMINATE);
+                    try (ResultSet ended = statement.executeQuery(TERMINATE)) {
+                        if (ended.next()) {
+                            hasCut = true;
+                        }
+                    }
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (SQLException e) {
                 LockSupport.parkNanos(10 * PAUSE_NANOS); // another fault has struck the primary
             }
         }
+    }
+
+    @Override
+    public Optional<String> whyMissed() {
+        return hasCut ? Optional.empty() : Optional.of("no connection to the feed was found");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.throughline.torture.nemesis;
 
 import java.util.List;
+import java.util.Optional;
 
 /** One kind of fault. One at a time: healed before it begins again. */
 public interface FaultInjector {
@@ -8,6 +9,7 @@ public interface FaultInjector {
     /**
      * @param target as {@link Step#target}
      * @return whom it struck
+     * @throws RuntimeException if it struck nobody
      */
     String begin(int target);
 
@@ -21,5 +23,10 @@ public interface FaultInjector {
      */
     default List<String> awaitRecovery() throws InterruptedException {
         return List.of();
+    }
+
+    /** Says why the fault did not happen although {@link #begin} returned. It is called after {@link #awaitRecovery}. */
+    default Optional<String> whyMissed() {
+        return Optional.empty();
     }
 }

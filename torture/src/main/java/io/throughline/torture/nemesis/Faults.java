@@ -53,7 +53,7 @@ public final class Faults {
                         .orElseThrow(() -> new IllegalArgumentException("the grid has no small disks"));
             case CLOCK ->
                 torture.clocks()
-                        .<FaultInjector>map(clocks -> new ClockJump(clocks, TortureGrid.MEMBERS))
+                        .<FaultInjector>map(clocks -> new ClockJump(clocks, grid))
                         .orElseThrow(() -> new IllegalArgumentException("the grid has no clocks that can be set"));
         };
     }

@@ -30,6 +30,9 @@ final class MemberFault implements FaultInjector {
     @Override
     public String begin(int target) {
         MemberProcess member = grid.members().get(target % grid.members().size());
+        if (!member.isAlive()) {
+            throw new IllegalStateException(member + " is not running");
+        }
         struck = member;
         deed.accept(member);
         return member.toString();

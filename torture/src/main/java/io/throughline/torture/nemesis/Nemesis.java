@@ -77,10 +77,12 @@ public final class Nemesis {
             Round round = schedule.next();
             if (!stopped.await(round.quiet().toMillis(), TimeUnit.MILLISECONDS)) {
                 trouble.begins(round, clock.getAsLong());
+                int firstEvent = events().size();
                 run(round);
                 for (Step step : round.steps()) {
-                    unrecovered.addAll(fault(step).awaitRecovery());
+                    unrecovered.addAll(fault(step.fault()).awaitRecovery());
                 }
+                markMisses(firstEvent);
                 if (awaitWell()) {
                     trouble.ends(clock.getAsLong());
                 }
@@ -139,35 +141,55 @@ public final class Nemesis {
         return deeds;
     }
 
-    private record Running(Step step, String target, long begun) {}
+    private record Running(Step step, String target, long begun, boolean struck) {}
 
     private Running begin(Step step) {
         long begun = clock.getAsLong();
         String target;
+        boolean struck = true;
         try {
-            target = fault(step).begin(step.target());
+            target = fault(step.fault()).begin(step.target());
         } catch (RuntimeException e) {
-            target = "nobody (" + e.getMessage() + ")";
+            target = nobody(String.valueOf(e.getMessage()));
+            struck = false;
         }
         say.accept(step.fault().text() + " at " + target
                 + (step.lasts().isZero() ? "" : " for " + step.lasts().toMillis() / 1e3 + " s"));
-        return new Running(step, target, begun);
+        return new Running(step, target, begun, struck);
+    }
+
+    /** Some faults work in the background, and know only at the end of their round whether they have happened. */
+    private synchronized void markMisses(int firstEvent) {
+        events.subList(firstEvent, events.size())
+                .replaceAll(event -> fault(FaultName.of(event.name()))
+                        .whyMissed()
+                        .map(why -> new Fault(event.name(), nobody(why), event.begun(), event.ended(), false))
+                        .orElse(event));
+    }
+
+    private static String nobody(String why) {
+        return "nobody (" + why + ")";
     }
 
     private void heal(List<Running> running, Step step) {
         running.stream().filter(each -> each.step().equals(step)).findFirst().ifPresent(each -> {
             running.remove(each);
-            fault(step).heal();
+            try {
+                fault(step.fault()).heal();
+            } catch (RuntimeException e) {
+                unrecovered.add(step.fault().text() + " at " + each.target() + " could not be undone: " + e);
+            }
             synchronized (this) {
-                events.add(new Fault(step.fault().text(), each.target(), each.begun(), clock.getAsLong()));
+                events.add(
+                        new Fault(step.fault().text(), each.target(), each.begun(), clock.getAsLong(), each.struck()));
             }
         });
     }
 
-    private FaultInjector fault(Step step) {
-        FaultInjector fault = faults.get(step.fault());
+    private FaultInjector fault(FaultName name) {
+        FaultInjector fault = faults.get(name);
         if (fault == null) {
-            throw new IllegalStateException(step.fault() + " is in the schedule, and there is no such fault");
+            throw new IllegalStateException(name + " is in the schedule, and there is no such fault");
         }
         return fault;
     }

@@ -26,11 +26,14 @@ final class PauseReplay implements FaultInjector {
         Shard shard = all.get(target % all.size());
         List<Node> standbys = shard.standbys();
         if (standbys.isEmpty()) {
-            return "no standby of " + shard.name();
+            throw new IllegalStateException(shard.name() + " has no standby");
         }
         Node standby = standbys.get(target / all.size() % standbys.size());
         struck = standby;
-        return standby.id() + (order(standby, "pause") ? "" : ", which doesn't answer");
+        if (!order(standby, "pause")) {
+            throw new IllegalStateException(standby.id() + " does not answer");
+        }
+        return standby.id();
     }
 
     /** One that has ended or was promoted meanwhile replays, or has no need to. */

@@ -4,6 +4,7 @@ import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.config.GridConfig;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ final class RestoreShard implements FaultInjector {
     private final LocalShards shards;
     private final CutFeed feed;
     private @Nullable Thread restorer;
+    private volatile @Nullable String failure;
 
     RestoreShard(LocalShards shards, GridConfig config) {
         this.shards = shards;
@@ -25,6 +27,7 @@ final class RestoreShard implements FaultInjector {
     @Override
     public String begin(int target) {
         String shard = feed.begin(target);
+        failure = "the restore of " + shard + " did not finish";
         Thread thread = new Thread(() -> restore(shard), "restore-shard");
         thread.start();
         restorer = thread;
@@ -34,11 +37,18 @@ final class RestoreShard implements FaultInjector {
     private void restore(String shard) {
         try {
             shards.restore(shards.shard(shard));
+            failure = null;
         } catch (LocalPostgresException secondFaultInTheWay) {
-            // The run's output has the cause, and the watch replaces a primary that is down.
+            // The watch replaces a primary that is down.
+            failure = secondFaultInTheWay.getMessage();
         } finally {
             feed.heal();
         }
+    }
+
+    @Override
+    public Optional<String> whyMissed() {
+        return Optional.ofNullable(failure);
     }
 
     @Override

@@ -58,11 +58,14 @@ final class TriggerFault implements FaultInjector {
         ShardConfig shard = shards.get(target % shards.size());
         try {
             Struck now = new Struck(shard, triggers(shard));
+            if (now.triggers().isEmpty()) {
+                throw new IllegalStateException(shard.name() + " has no triggers");
+            }
             struck = now;
             run(strike, now);
             return shard.name() + ", " + now.triggers().size() + " triggers";
         } catch (SQLException e) {
-            return shard.name() + ", which has answered: " + e.getMessage();
+            throw new IllegalStateException(shard.name() + " has answered: " + e.getMessage(), e);
         }
     }
 

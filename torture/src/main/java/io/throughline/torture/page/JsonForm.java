@@ -44,6 +44,7 @@ public final class JsonForm {
                 .objectNode()
                 .put("name", fault.name())
                 .put("target", fault.target())
+                .put("struck", fault.struck())
                 .put("begun", millis(fault.begun()))
                 .put("ended", millis(fault.ended()));
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 final class NemesisTest {
 
     /** What a fault is without the processes. */
-    private static final class Noted implements FaultInjector {
+    private static class Noted implements FaultInjector {
 
         private final List<String> deeds = new ArrayList<>();
         private final CountDownLatch begun = new CountDownLatch(1);
@@ -39,7 +40,7 @@ final class NemesisTest {
         }
     }
 
-    private final Noted fault = new Noted();
+    private Noted fault = new Noted();
     private final List<String> said = new ArrayList<>();
 
     private Nemesis nemesis(FaultName name, int rounds, BooleanSupplier well) {
@@ -77,6 +78,7 @@ final class NemesisTest {
         Fault event = nemesis.events().get(0);
         assertThat(event.name()).isEqualTo("clock");
         assertThat(event.target()).isEqualTo("victim");
+        assertThat(event.struck()).isTrue();
         assertThat(nemesis.unrest().get(0).faults()).containsExactly(FaultName.CLOCK);
     }
 
@@ -122,5 +124,35 @@ final class NemesisTest {
         nemesis.run();
 
         assertThat(nemesis.events().get(0).target()).isEqualTo("nobody (there is none)");
+        assertThat(nemesis.events().get(0).struck()).isFalse();
+    }
+
+    @Test
+    void a_fault_that_fails_in_the_background_has_not_struck() throws InterruptedException {
+        fault = new Noted() {
+            @Override
+            public Optional<String> whyMissed() {
+                return Optional.of("the backup failed");
+            }
+        };
+        Nemesis nemesis = nemesis(FaultName.RESTORE_SHARD, 1, () -> true);
+        nemesis.run();
+
+        assertThat(nemesis.events().get(0).struck()).isFalse();
+        assertThat(nemesis.events().get(0).target()).isEqualTo("nobody (the backup failed)");
+    }
+
+    @Test
+    void a_fault_that_cannot_be_undone_is_reported() throws InterruptedException {
+        fault = new Noted() {
+            @Override
+            public synchronized void heal() {
+                throw new IllegalStateException("it is stuck");
+            }
+        };
+        Nemesis nemesis = nemesis(FaultName.KILL_MEMBER, 1, () -> true);
+        nemesis.run();
+
+        assertThat(nemesis.unrecovered()).singleElement().asString().contains("kill-member", "it is stuck");
     }
 }

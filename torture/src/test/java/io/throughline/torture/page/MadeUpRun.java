@@ -46,11 +46,11 @@ final class MadeUpRun {
 
     private static List<Fault> faults() {
         return List.of(
-                new Fault("kill-member", "member-2", 8 * SECOND, 14 * SECOND),
-                new Fault("kill-primary", "shard-1", 20 * SECOND, 22 * SECOND),
-                new Fault("stall-member", "member-1", 30 * SECOND, 42 * SECOND),
-                new Fault("cut-network", "member-3", 33 * SECOND, 39 * SECOND),
-                new Fault("fill-disk", "shard-2 primary", 55 * SECOND, 58 * SECOND));
+                new Fault("kill-member", "member-2", 8 * SECOND, 14 * SECOND, true),
+                new Fault("kill-primary", "shard-1", 20 * SECOND, 22 * SECOND, true),
+                new Fault("stall-member", "member-1", 30 * SECOND, 42 * SECOND, true),
+                new Fault("cut-network", "member-3", 33 * SECOND, 39 * SECOND, true),
+                new Fault("fill-disk", "shard-2 primary", 55 * SECOND, 58 * SECOND, true));
     }
 
     private void traffic() {
