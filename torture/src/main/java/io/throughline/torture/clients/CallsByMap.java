@@ -6,7 +6,7 @@ import io.throughline.torture.history.Request;
 import java.util.function.BiFunction;
 
 /** Passes each request to the calls of its map. */
-public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders) implements GridCalls {
+public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders, GridCalls carts) implements GridCalls {
 
     /**
      * @param values those of the maps that have tables of ours
@@ -16,7 +16,8 @@ public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders) implem
         return new CallsByMap(
                 open.apply(MapName.KV.text(), values),
                 open.apply(MapName.TIMED.text(), values),
-                open.apply(MapName.ORDERS.text(), ValueTexts.ORDER));
+                open.apply(MapName.ORDERS.text(), ValueTexts.ORDER),
+                open.apply(MapName.CARTS.text(), values));
     }
 
     @Override
@@ -25,6 +26,7 @@ public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders) implem
             case KV -> kv.call(request);
             case TIMED -> timed.call(request);
             case ORDERS -> orders.call(request);
+            case CARTS -> carts.call(request);
         };
     }
 

@@ -29,6 +29,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
               kv: {%1$s%5$s}
               timed: {%1$s, entry-ttl: row, whole-map-calls: stored}
               orders: {table: %3$s, shard: %4$s, value-format: json%5$s}
+              "cart*": {%1$s, schema: carts%5$s}
             read: {from: %2$s}
             """;
 
@@ -80,7 +81,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
                 .replace("\n  network:\n", "\n  network:\n" + networkSettings)
                 .replace(
                         "\n    blobs: *written-through\n",
-                        "\n    timed: *written-through\n    orders: *written-through\n")
+                        "\n    timed: *written-through\n    orders: *written-through\n    \"cart*\": *written-through\n")
                 .replaceFirst(
                         "(?<=\n {6}time-to-live-seconds: )\\d+",
                         Long.toString(needs.ttl().toSeconds()));

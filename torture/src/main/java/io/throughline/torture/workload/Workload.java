@@ -38,6 +38,11 @@ public enum Workload {
     TABLE_ONCE("table-once", Circle.ALL, Turn.ONCE, MapName.ORDERS),
     TABLE_CLAIM("table-claim", Circle.CACHE, Turn.CLAIM, MapName.ORDERS),
     TABLE_BULK("table-bulk", Circle.CACHE, Turn.BULK, MapName.ORDERS),
+    CACHE_PATTERN("pattern", Circle.CACHE, Turn.REGISTER, MapName.CARTS),
+    SHARD_PATTERN("pattern-direct", Circle.SHARD, Turn.REGISTER, MapName.CARTS),
+    SHARED_PATTERN("pattern-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.CARTS),
+    PATTERN_ONCE("pattern-once", Circle.ALL, Turn.ONCE, MapName.CARTS),
+    PATTERN_BULK("pattern-bulk", Circle.CACHE, Turn.BULK, MapName.CARTS),
     /** These keys are read often and written rarely, because only an entry that outlasts its time to live can show a missed change. */
     SQL("sql", Circle.SQL, Turn.READ),
     TABLE_SQL("table-sql", Circle.SQL, Turn.READ, MapName.ORDERS);

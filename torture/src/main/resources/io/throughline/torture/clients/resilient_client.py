@@ -161,7 +161,8 @@ def main():
         default_int_type=IntType.LONG,
         compact_serializers=[KEY_SERIALIZER, *VALUE_SERIALIZERS],
     )
-    calls = Calls({name.upper(): grid.map(name) for name in ("kv", "timed", "orders")}, int(origin), VALUES[values])
+    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts")}
+    calls = Calls(maps, int(origin), VALUES[values])
     one_line_at_a_time = threading.Lock()
 
     def answer(request):
