@@ -1,10 +1,12 @@
 package io.throughline.mapstore.feature.feed;
 
+import static io.throughline.mapstore.feature.feed.KeptEntryWaits.TTL_MILLIS;
+import static io.throughline.mapstore.feature.feed.KeptEntryWaits.awaitKept;
+import static io.throughline.mapstore.feature.feed.KeptEntryWaits.endOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
@@ -24,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,7 +52,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ChangeFeedTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final long TTL_MILLIS = 5_000;
     private static final String KEPT = "outside-writes: seen-at-once, keep-for: 1h";
 
     private static final String MAPS = "  words: {value-format: text, " + KEPT + "}\n"
@@ -102,25 +102,6 @@ class ChangeFeedTest {
 
     private Stream<FeedStatus> feeds() {
         return grid.members().stream().flatMap(each -> Throughline.of(each).orElseThrow().changeFeeds().stream());
-    }
-
-    /** Returns when the entry leaves memory unless the feed proves more, or 0 if it is not there. */
-    private static <K> long endOf(IMap<K, ?> map, K key) {
-        EntryView<K, ?> entry = map.getEntryView(key);
-        return entry == null ? 0 : entry.getExpirationTime();
-    }
-
-    /** Waits until the entry is in memory with a later end than its time to live would give it. */
-    private static <K> void awaitKept(IMap<K, ?> map, K key) {
-        AtomicLong loaded = new AtomicLong();
-        await().atMost(PATIENCE).until(() -> {
-            long end = endOf(map, key);
-            if (end == 0 || loaded.get() == 0) {
-                assertThat(map.get(key)).isNotNull();
-                loaded.set(System.currentTimeMillis());
-            }
-            return end > loaded.get() + TTL_MILLIS;
-        });
     }
 
     private static <K> void awaitValue(IMap<K, ?> map, K key, @Nullable Object value) {
