@@ -15,11 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("sabotage")
 final class NoFaultsSabotageTest {
 
-    /** Each one takes half a minute, so those of the timed keys are left to SabotageTrial. */
     static Stream<Sabotage> sabotages() {
-        return Stream.of(Sabotage.values())
-                .filter(sabotage ->
-                        !sabotage.needsFaults() && !sabotage.options().contains("--keys=timed"));
+        return Stream.of(Sabotage.values()).filter(sabotage -> !sabotage.needsFaults());
     }
 
     @ParameterizedTest
