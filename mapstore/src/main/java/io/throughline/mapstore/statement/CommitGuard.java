@@ -116,6 +116,17 @@ public record CommitGuard(Durability durability, boolean enforced) implements Gu
     }
 
     @Override
+    public String intercepting(Collection<Table> tables) {
+        String names = tables.stream()
+                .map(table -> SqlTerms.literal(table.name()))
+                .distinct()
+                .collect(joining(", "));
+        return """
+                CASE WHEN guard.intercepted THEN ARRAY(SELECT given FROM unnest(ARRAY[%s]) AS given
+                    WHERE (SELECT %s FROM pg_class AS class WHERE class.oid = given::regclass)) END""".formatted(names, INTERCEPTS);
+    }
+
+    @Override
     public String allows(Collection<Table> tables) {
         return enforced ? "guard.obstacle = 'NONE'" : "true";
     }

@@ -15,6 +15,9 @@ public sealed interface Guard permits CommitGuard, QuickGuard {
      */
     String inspect(Collection<Table> tables);
 
+    /** An array of the names of those tables that make {@code intercepted} true, or null if it is false. */
+    String intercepting(Collection<Table> tables);
+
     /** The condition under which the rows may be written. It may use the row of {@link #inspect}. */
     String allows(Collection<Table> tables);
 

@@ -110,6 +110,11 @@ public final class QuickGuard implements Guard {
     }
 
     @Override
+    public String intercepting(Collection<Table> tables) {
+        return "NULL::text[]";
+    }
+
+    @Override
     public String allows(Collection<Table> tables) {
         return tables.stream()
                 .map(table -> " AND " + PLAIN.formatted(unaltered(table), SqlTerms.literal(table.name())))

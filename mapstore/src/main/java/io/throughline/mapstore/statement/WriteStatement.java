@@ -8,6 +8,7 @@ import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.WriterRow;
 import io.throughline.mapstore.writer.WriterStamp;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -177,13 +178,14 @@ public final class WriteStatement {
         WriterRow writer = WriterRow.MISSING;
         boolean applied = false;
         Obstacle obstacle = Obstacle.NONE;
-        boolean intercepted = false;
+        List<String> intercepting = List.of();
         try (ResultSet row = statement.getResultSet()) {
             if (row.next()) {
                 writer = new WriterRow(row.getLong(1), row.getBoolean(2));
                 applied = row.getBoolean(3);
                 obstacle = Obstacle.valueOf(row.getString(4));
-                intercepted = row.getBoolean(5);
+                Array names = row.getArray(5);
+                intercepting = names == null ? List.of() : List.of((String[]) names.getArray());
             }
         }
         Map<RowAddress, AttemptOutcome> notApplied = new HashMap<>();
@@ -211,7 +213,9 @@ public final class WriteStatement {
                     && !CancelledWait.warnedOf(statement)
                     && guard.confirm(connection, row);
             Set<RowAddress> altered = new HashSet<>(
-                    applied && intercepted ? InterceptedRows.among(connection, toReadBack(notApplied)) : Set.of());
+                    applied && !intercepting.isEmpty()
+                            ? InterceptedRows.among(connection, toReadBack(intercepting, notApplied))
+                            : Set.of());
             for (Part part : parts) {
                 if (applied && part.kind() == Kind.READ_BACK) {
                     altered.addAll(userRows.altered(
@@ -230,8 +234,9 @@ public final class WriteStatement {
     }
 
     /** An attempt that a trigger has skipped leaves no trace in its row, and so looks like one that was too far ahead. */
-    private List<RowWrite> toReadBack(Map<RowAddress, AttemptOutcome> notApplied) {
+    private List<RowWrite> toReadBack(List<String> intercepting, Map<RowAddress, AttemptOutcome> notApplied) {
         return parts.stream()
+                .filter(part -> intercepting.contains(part.table().name()))
                 .filter(part -> part.kind().writesValues() && !part.table().has(Trait.COMPUTED_ROWS))
                 .flatMap(part -> part.rows().stream())
                 .filter(row -> notApplied.getOrDefault(row.address(), AttemptOutcome.AHEAD) == AttemptOutcome.AHEAD)

@@ -23,7 +23,8 @@ final class WriterGuard {
     static String lock(Guard guard, Collection<Table> tables) {
         return "SELECT epoch, fenced, set_config('throughline.may_write', (epoch = ? AND NOT fenced AND "
                 + guard.allows(tables)
-                + ")::text, true)::boolean, guard.obstacle, guard.intercepted FROM throughline.writer, "
+                + ")::text, true)::boolean, guard.obstacle, " + guard.intercepting(tables)
+                + " FROM throughline.writer, "
                 + guard.inspect(tables) + " WHERE member = ? FOR SHARE OF writer";
     }
 
