@@ -10,11 +10,14 @@ import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
+import io.throughline.mapstore.schema.SchemaMigration;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -77,6 +80,24 @@ class KeptFailoverTest {
                     .as("the sampler has had nothing to repair")
                     .isNotEmpty()
                     .allMatch(feed -> feed.mismatches() == 0);
+        }
+    }
+
+    @Test
+    void a_migration_repairs_the_unlogged_sequence_of_an_earlier_version_after_a_failover(GridDatabase database)
+            throws SQLException {
+        GridConfig config =
+                database.config(database.yaml() + "  words: {value-format: text, outside-writes: seen-at-once}\n");
+        SchemaMigration.migrate(config);
+        database.execute(Shop.SHARD, "ALTER SEQUENCE throughline.change_read_at SET UNLOGGED");
+        LocalShards shards = database.shards();
+        shards.kill(shards.shard(Shop.SHARD).primary());
+        shards.promote(shards.shard(Shop.SHARD));
+
+        SchemaMigration.migrate(config);
+
+        try (ChangeReader reader = new ChangeReader(database.connect(Shop.SHARD))) {
+            assertThat(reader.start()).isTrue();
         }
     }
 
