@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The torture as a build can afford it: one seed, each fault that this machine allows once. */
-@Tag("faults")
+@Tag("soak")
 final class ShortTortureTest {
 
     private static final String SEED = "8";
