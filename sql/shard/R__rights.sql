@@ -5,6 +5,8 @@ GRANT SELECT ON "${schema}".grid, "${schema}".shard_map TO "${member_role}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".writer, "${schema}".writer_seen TO "${member_role}";
 -- Members add Compact schemas, and never delete one.
 GRANT SELECT, INSERT, UPDATE ON "${schema}".compact_schema TO "${member_role}";
+-- Members list the maps that have interceptors, and resilient clients read that list.
+GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".intercepted_map TO "${member_role}";
 
 -- Members and resilient clients write to users' own tables with these.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".row_guard TO "${member_role}";

@@ -51,10 +51,15 @@ class Cache:
         return self._owners.get(serialized).continue_with(_keep, reservation)
 
     def set(self, key: Key, value: Any, ttl_millis: int) -> Future[None]:
-        # Hazelcast's client multiplies the seconds by 1,000 and cuts the fraction off, which would make 1.001 s into 1,000 ms.
-        ttl = (ttl_millis + 0.5) / 1000 if ttl_millis else None
-        written = self._proxy.set(self._keys.cached(key), value, ttl)  # type: ignore[arg-type]
+        written = self._proxy.set(self._keys.cached(key), value, _seconds(ttl_millis))  # type: ignore[arg-type]
         return written if self._near is None else written.continue_with(self._drop, key)
+
+    def set_if(self, key: Key, expected: Any, value: Any, ttl_millis: int) -> Future[bool]:
+        """Takes None as the expected value if the key must be absent."""
+        if expected is not None:
+            return self._proxy.replace_if_same(self._keys.cached(key), expected, value)
+        found = self._proxy.put_if_absent(self._keys.cached(key), value, _seconds(ttl_millis))  # type: ignore[arg-type]
+        return found.continue_with(lambda old: old.result() is None)
 
     def _drop(self, written: Future[None], key: Key) -> None:
         """Hazelcast drops the copy when it sends the put, but a get can bring the old value back until the put is done."""
@@ -67,6 +72,11 @@ class Cache:
     def _serialized(self, key: Key) -> Data:
         serialized: Data = self._proxy._to_data(self._keys.cached(key))
         return serialized
+
+
+def _seconds(ttl_millis: int) -> float | None:
+    """Hazelcast's client multiplies the seconds by 1,000 and cuts the fraction off, which would make 1.001 s into 1,000 ms."""
+    return (ttl_millis + 0.5) / 1000 if ttl_millis else None
 
 
 def _keep(answer: Future[tuple[Data | None, Any]], reservation: Copy) -> Any:

@@ -81,17 +81,17 @@ class CommitGuard:
     durability: Durability
     enforced: bool
 
-    def before(self) -> str:
+    def before(self, marked: str) -> str:
         """The first statement of the transaction, with a placeholder {table_name}.
 
-        It returns the name of an Obstacle, and whether a trigger or a rule can skip or change the write. It sets
-        throughline.may_write for the statements that follow.
+        It returns the name of an Obstacle, whether a trigger or a rule can skip or change the write, and the given condition,
+        which forbids the write. It sets throughline.may_write for the statements that follow.
         """
         standbys = self.durability is Durability.STANDBYS
         settings = "'NO_REPLICATION' WHEN NOT has_standby THEN 'NO_STANDBY'" if standbys else "'NO_FLUSH'"
         allows = "obstacle = 'NONE'" if self.enforced else "true"
         return f"""
-SELECT obstacle, intercepted, set_config('throughline.may_write', ({allows})::text, true)
+SELECT obstacle, intercepted, marked, set_config('throughline.may_write', (NOT marked AND {allows})::text, true)
 FROM (
     SELECT CASE WHEN NOT ({_IN_FORCE[self.durability]}) THEN {settings}
             WHEN relpersistence <> 'p' OR (relkind = 'p' AND EXISTS (
@@ -99,7 +99,8 @@ FROM (
                 WHERE (SELECT relpersistence FROM pg_class WHERE oid = part.relid) <> 'p')) THEN 'UNLOGGED'
             ELSE 'NONE' END AS obstacle,
         relkind <> 'r' OR relhasrules OR (relhastriggers AND EXISTS (
-            SELECT FROM pg_trigger WHERE tgrelid = class.oid AND tgtype & 3 = 3 AND tgenabled <> 'D')) AS intercepted
+            SELECT FROM pg_trigger WHERE tgrelid = class.oid AND tgtype & 3 = 3 AND tgenabled <> 'D')) AS intercepted,
+        {marked} AS marked
     FROM pg_class AS class{_QUORUM_BEFORE if standbys else ""}
     WHERE class.oid = {{table_name}}::regclass OFFSET 0) AS guard"""
 

@@ -97,6 +97,8 @@ class Verdict(Enum):
     """An earlier copy may have been taken, and forgotten since."""
     NOT_REPLICATED = auto()
     """The write would not have been durable, so nothing was written."""
+    LEFT_TO_MEMBERS = auto()
+    """The map has interceptors. No copy has been taken, and the seal keeps the earlier ones out."""
     ALTERED = auto()
     """A trigger or a rule has skipped or changed it."""
 
@@ -119,6 +121,8 @@ def verdict(
         # A later put to a user's table may have left this one's columns as they were.
         counts = not write.kind.conditional and write.map.shape is None and _overwritten(reply.attempts, first_sent)
         return Verdict.WRITTEN if counts else Verdict.FORGOTTEN
+    if reply.left_to_members:
+        return Verdict.LEFT_TO_MEMBERS
     if not _holds(write, reply.column):
         return Verdict.CONDITION_FAILED
     # In a user's table, an AFTER trigger can undo a write too.

@@ -139,6 +139,9 @@ class Patience:
     def not_replicated(self, obstacle: Obstacle, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
         return self._failed(may_be_stored, "NOT_REPLICATED", *obstacle.value)
 
+    def left_to_members(self) -> RefusedError:
+        return self._operation.refused("MAP_INTERCEPTED", "the map has an interceptor, which only members can run", "Use a member.")
+
     def altered(self) -> UnknownOutcomeError:
         return self._operation.unknown(
             "WRITE_ALTERED",

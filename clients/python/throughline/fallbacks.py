@@ -50,6 +50,8 @@ class Fallbacks:
     def __init__(self, settings: Settings, partitions: PartitionService, owners: Mapping[int, str]):
         self.settings = settings
         self.timeouts = Timeouts(settings.cache_timeout)
+        # For the calls that no shard can serve. A shard refuses a deadline that is further ahead than the skew.
+        self.patience_with_members = Timeouts(min(settings.direct_timeout, settings.max_clock_skew / 2))
         self.pauses = Timeouts(PAUSE_SECONDS)
         # Half of a lane's queue is left to others.
         self.pace = Pace(min(_AT_ONCE, settings.connections + settings.queue_limit // 2), settings.direct_timeout)
@@ -91,6 +93,7 @@ class Fallbacks:
         """What waits for the cache goes to its shard, and what is under way there ends first."""
         self._closed = True
         self.timeouts.close()
+        self.patience_with_members.close()
         for lane in self.lanes.values():
             lane.close()
         self.pauses.close()

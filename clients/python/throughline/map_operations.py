@@ -33,6 +33,7 @@ from throughline.settings import MapSettings
 from throughline.side_by_side import Call, answers, failed, outcomes, side_by_side
 from throughline.statements import Kind
 from throughline.stored_values import StoredValues
+from throughline.through_members import ThroughMembers
 from throughline.time_to_live import Ttl
 from throughline.timings import timed
 
@@ -56,6 +57,7 @@ class MapOperations(Generic[V]):
         fallbacks.overlays.append(self._overlay)
         self.timings = fallbacks.timings
         self._invalidations = Invalidations(self._cache, self._overlay, fallbacks.pauses)
+        self._members = ThroughMembers(self._cache, self._conversions, self._invalidations, fallbacks.patience_with_members)
 
     @timed
     @registering_schemas
@@ -64,15 +66,15 @@ class MapOperations(Generic[V]):
         column = self._column(route, value)
         write = self._write(route, Kind.PUT, column, ttl=ttl)
         put = ResilientPut(route, write, self._cache, self._invalidations, self.fallbacks.timeouts)
-        return put.start(self._conversions.values.cached(column))
+        cached = self._conversions.values.cached(column)
+        return self._members.put(put.start(cached), route, write, cached)
 
     @timed
     @registering_schemas
     def get(self, key: object) -> "Future[Reading[V]]":
         route = self._route(Verb.LOAD, key)
-        return ResilientGet[V](
-            route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored
-        ).start()
+        get = ResilientGet[V](route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
+        return self._members.get(get.start(), route)
 
     @timed
     @registering_schemas
@@ -85,14 +87,16 @@ class MapOperations(Generic[V]):
     def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> "Future[Decision[V]]":
         route = self._route(Verb.PUT, key)
         column = self._column(route, value)
-        return self._decide(route, self._write(route, Kind.PUT_IF_ABSENT, column, ttl=ttl), Decision)
+        write = self._write(route, Kind.PUT_IF_ABSENT, column, ttl=ttl)
+        return self._members.decide(self._decide(route, write, Decision), route, write)
 
     @timed
     @registering_schemas
     def replace(self, key: object, expected: V, value: V) -> "Future[Decision[V]]":
         route = self._route(Verb.PUT, key)
         was, column = self._column(route, expected), self._column(route, value)
-        return self._decide(route, self._write(route, Kind.REPLACE, column, was), Decision)
+        write = self._write(route, Kind.REPLACE, column, was)
+        return self._members.decide(self._decide(route, write, Decision), route, write)
 
     @registering_schemas
     def put_all(self, entries: Mapping[K, V]) -> "Future[Dict[K, ServedBy]]":

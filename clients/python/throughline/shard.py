@@ -13,6 +13,7 @@ from throughline.commit_guard import CommitGuard, Obstacle
 from throughline.connection import ShardConnection
 from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
 from throughline.failures import FailureKind, Patience, RowLocked
+from throughline.interceptor_marks import InterceptorMarks
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation
 from throughline.reads import Read, WaitingReads
@@ -54,9 +55,11 @@ class DirectShard:
         enforced = settings.refuse_degraded or settings.durability is not Durability.STANDBYS
         self._guard = CommitGuard(settings.durability, enforced)
         self._primary = Server(settings, shard, settings.shards[shard], "read-write", settings.socket_timeout)
+        self._marks = InterceptorMarks()
         self._pool = ConnectionPool(
             connection_class=ShardConnection,
             kwargs={"server": self._primary},
+            configure=self._marks.look_for_table,  # This saves the first write a round trip.
             min_size=1,
             max_size=settings.connections,
             # The pool would pause for seconds, and longer each time; a failover is over sooner. Who needs a connection
@@ -148,8 +151,13 @@ class DirectShard:
             if connection is not None:
                 try:
                     columns = self._columns(connection, map, [read.key for read in reads])
+                    marked = bool(columns) and self._marks.has(connection, map.name)
                     for read in reads:
-                        read.found(columns.get(read.key), stopwatch.seconds)
+                        column = columns.get(read.key)
+                        if marked and column is not None:
+                            read.fail(read.patience.left_to_members())
+                        else:
+                            read.found(column, stopwatch.seconds)
                     return
                 except psycopg.Error as failure:
                     kind = FailureKind.of(failure)
@@ -277,9 +285,11 @@ class DirectShard:
         self, connection: ShardConnection, write: DirectWrite, seal: bool, parameters: Dict[str, Any]
     ) -> Reply:
         connection.warned = False
-        queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns)
+        # A remove has no value that an interceptor could change.
+        condition = "false" if write.value is None else self._marks.condition(connection)
+        queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns, condition)
         _, before, *_, row, _, _, after = connection.in_one_round_trip(queries, parameters)
-        obstacle, intercepted, _ = _row(before)
+        obstacle, intercepted, marked, _ = _row(before)
         taken, not_before, column, attempts, now = _row(row)
         in_force, only_standbys = _row(after)
         # A cancelled wait for the standbys is reported as a success with a warning. Without a seal, a write that the row has not
@@ -287,7 +297,7 @@ class DirectShard:
         durable = (taken or seal) and Obstacle[obstacle] is Obstacle.NONE and in_force and not connection.warned
         if durable and not only_standbys:
             durable = self._guard.reaches_a_standby(connection, self._settings.socket_timeout)
-        return Reply(taken, not_before, column, tuple(attempts or ()), now, Obstacle[obstacle], intercepted, durable)
+        return Reply(taken, not_before, column, tuple(attempts or ()), now, Obstacle[obstacle], intercepted, durable, marked)
 
     def _parameters(self, write: DirectWrite, deadline: int, forgotten_from: int) -> Dict[str, Any]:
         return {
@@ -325,6 +335,8 @@ class DirectShard:
             raise patience.ahead(deadline - reply.now, copies.may_arrive)
         if found is Verdict.NOT_REPLICATED:
             raise patience.not_replicated(reply.obstacle, copies.may_arrive)
+        if found is Verdict.LEFT_TO_MEMBERS:
+            raise patience.left_to_members()
         if found is Verdict.ALTERED:
             raise patience.altered()
         if found is Verdict.OVERTAKEN:

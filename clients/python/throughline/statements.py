@@ -87,6 +87,7 @@ class Reply:
         obstacle: why the row would not be durable.
         intercepted: whether the table has a trigger or a rule that can skip or change a write.
         durable: whether the commit is as durable as promised.
+        left_to_members: whether the map has interceptors, so that this copy was not allowed to write.
     """
 
     taken: bool
@@ -97,6 +98,7 @@ class Reply:
     obstacle: Obstacle
     intercepted: bool
     durable: bool
+    left_to_members: bool = False
 
 
 # With the time of the transaction's start, all statements of a write agree on whether the row has expired.
@@ -221,14 +223,16 @@ ORDER BY xact_start"""
 
 
 @lru_cache(maxsize=1024)
-def write(map: MapSettings, kind: Kind, seal: bool, guard: CommitGuard, columns: Tuple[str, ...] = ()) -> List[sql.Composed]:
+def write(
+    map: MapSettings, kind: Kind, seal: bool, guard: CommitGuard, columns: Tuple[str, ...] = (), marked: str = "false"
+) -> List[sql.Composed]:
     """Brings second what the guard found before, fourth from the end what the row says now, and last what the guard found after.
 
-    The columns are those that are written in a user's table.
+    The columns are those that are written in a user's table. If the condition `marked` holds, only the seal is written.
     """
     rows = _write_user_row(_of_table(map, map.shape), kind, seal, columns) if map.shape else _write_entry(map, kind, seal)
     # Deferred constraints run while the transaction is open: their error in the COMMIT could not be told from one behind it.
-    before, after = ["BEGIN", guard.before()], ["SET CONSTRAINTS ALL IMMEDIATE", "COMMIT", guard.after()]
+    before, after = ["BEGIN", guard.before(marked)], ["SET CONSTRAINTS ALL IMMEDIATE", "COMMIT", guard.after()]
     return [*(_composed(map, query) for query in before), *rows, *(_composed(map, query) for query in after)]
 
 

@@ -1,13 +1,18 @@
 package io.throughline.client;
 
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.FallbackConfig;
+import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.RowLockedException;
+import io.throughline.mapstore.direct.SentAttempt;
 import io.throughline.mapstore.direct.Turns;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,5 +118,14 @@ final class DirectLane implements Turns, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns the error of a write for which this lane has no place. */
+    ThroughlineException overloaded(DirectOperation operation, @Nullable SentAttempt attempt) {
+        String wayOut = "Slow down and try again.";
+        return attempt == null
+                ? operation.refused(ErrorCode.OVERLOADED, overloaded(), wayOut, null)
+                : operation.unknown(
+                        ErrorCode.OVERLOADED, "the cache gave no answer, and " + overloaded(), wayOut, null);
     }
 }

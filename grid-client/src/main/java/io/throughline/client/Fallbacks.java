@@ -8,7 +8,9 @@ import io.throughline.mapstore.config.FallbackConfig;
 import io.throughline.mapstore.direct.DirectGrid;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -24,18 +26,27 @@ import java.util.concurrent.TimeUnit;
 /** What all maps of a client share. Thread-safe. */
 final class Fallbacks implements AutoCloseable {
 
+    private static final int CORES = Math.max(2, Runtime.getRuntime().availableProcessors());
+    private static final int BLOCKING_CALLS = 16;
+
     private final FallbackConfig config;
+    private final Duration patienceWithMembers;
     private final Map<String, DirectLane> lanes = new LinkedHashMap<>();
     private final MemberBreakers breakers;
     private final Overlay overlay;
     private final Invalidations invalidations;
     private final ClientMeters meters;
     private final ScheduledThreadPoolExecutor timer = newTimer();
-    private final ExecutorService completions = newPool("throughline-client");
-    private final ExecutorService deserializers = newPool("throughline-client-deserializer");
+    private final ExecutorService completions = newPool("throughline-client", CORES);
+    private final ExecutorService deserializers = newPool("throughline-client-deserializer", CORES);
+    private final ExecutorService blockingCalls = newPool("throughline-client-call", BLOCKING_CALLS);
 
     Fallbacks(HazelcastInstance hazelcast, DirectGrid shards, MeterRegistry registry) {
         this.config = shards.config().fallback();
+        // A shard refuses a deadline that is further ahead than the skew.
+        this.patienceWithMembers = Collections.min(List.of(
+                config.directTimeout(),
+                shards.config().attempts().maxClockSkew().dividedBy(2)));
         shards.shards().forEach(shard -> lanes.put(shard, new DirectLane(shard, config)));
         this.breakers = new MemberBreakers(hazelcast);
         this.overlay = new Overlay(config.overlay());
@@ -54,8 +65,7 @@ final class Fallbacks implements AutoCloseable {
     }
 
     /** What comes after it was closed is run by whoever brings it: an outcome must not get lost. */
-    private static ExecutorService newPool(String name) {
-        int threads = Math.max(2, Runtime.getRuntime().availableProcessors());
+    private static ExecutorService newPool(String name, int threads) {
         return new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -130,6 +140,16 @@ final class Fallbacks implements AutoCloseable {
         return deserializers;
     }
 
+    /** Returns how long a call waits for a member if no shard can serve it. */
+    Duration patienceWithMembers() {
+        return patienceWithMembers;
+    }
+
+    /** Where the calls of an IMap run that have no asynchronous form. */
+    Executor blockingCalls() {
+        return blockingCalls;
+    }
+
     @Override
     public void close() {
         timer.shutdown(); // what waits for the cache still goes to its shard in time
@@ -141,6 +161,7 @@ final class Fallbacks implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         lanes.values().forEach(DirectLane::close);
+        blockingCalls.shutdown();
         deserializers.shutdown();
         completions.shutdown();
     }

@@ -2,13 +2,14 @@ package io.throughline.client;
 
 import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
-import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.DirectOutcome;
 import io.throughline.mapstore.direct.RowLockedException;
 import io.throughline.mapstore.direct.Sending;
+import io.throughline.mapstore.direct.SentAttempt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that the shard does in any case: one with a condition, as what the cache holds may be behind, or a remove,
@@ -19,12 +20,15 @@ final class ResilientDecision {
 
     private final String map;
     private final DirectOperation operation;
+    private final @Nullable SentAttempt attempt;
     private final Fallbacks fallbacks;
     private final CompletableFuture<DirectOutcome> result = new CompletableFuture<>();
 
-    ResilientDecision(String map, DirectOperation operation, Fallbacks fallbacks) {
+    /** @param attempt what was sent to a member before, and may still arrive */
+    ResilientDecision(String map, DirectOperation operation, @Nullable SentAttempt attempt, Fallbacks fallbacks) {
         this.map = map;
         this.operation = operation;
+        this.attempt = attempt;
         this.fallbacks = fallbacks;
     }
 
@@ -32,8 +36,7 @@ final class ResilientDecision {
         Sending sending = new Sending(fallbacks.config().directTimeout(), true);
         DirectLane lane = fallbacks.lane(operation.shard());
         if (!lane.offer(() -> atTheShard(sending))) {
-            result.completeExceptionally(
-                    operation.refused(ErrorCode.OVERLOADED, lane.overloaded(), "Slow down and try again.", null));
+            result.completeExceptionally(lane.overloaded(operation, attempt));
         }
         return result;
     }
@@ -41,7 +44,7 @@ final class ResilientDecision {
     private void atTheShard(Sending sending) {
         long begun = System.nanoTime();
         try {
-            DirectOutcome outcome = operation.run(null, sending);
+            DirectOutcome outcome = operation.run(attempt, sending);
             if (outcome.applied()) {
                 tellTheCache(outcome, fallbacks.quick(begun));
             } else {

@@ -55,6 +55,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private final DirectMap rows;
     private final RowObjects objects;
     private final Fallbacks fallbacks;
+    private final ThroughMembers members;
 
     ResilientKeyedMap(HazelcastInstance hazelcast, String name, DirectMap rows, Fallbacks fallbacks) {
         this.map = hazelcast.getMap(name);
@@ -69,6 +70,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         this.objects = new RowObjects(rows, Serialization.of(hazelcast, map), fallbacks.deserializers());
         this.rows = rows;
         this.fallbacks = fallbacks;
+        this.members = new ThroughMembers(map, cache, objects, fallbacks);
     }
 
     /** Returns when the value is stored, and tells whether the cache or the shard took it. The entry is permanent. */
@@ -220,8 +222,8 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<ServedBy> started(DirectOperation put, K key, Object stored) {
-        CompletableFuture<ServedBy> written =
-                new ResilientPut(map, put, key, rows.inAttempt(stored), fallbacks).start();
+        CompletableFuture<ServedBy> written = members.put(
+                new ResilientPut(map, put, key, rows.inAttempt(stored), fallbacks).start(), put, key, stored);
         NearCopies copies = near;
         if (copies != null) {
             // Hazelcast drops the copy when it sends the put. If the put then waits for a lock, a get can bring the old
@@ -255,34 +257,42 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private CompletableFuture<Reading<V>> started(DirectRead read) {
         return measured(
                 Operation.GET,
-                new ResilientRead<V>(map.getName(), cache, read, objects, fallbacks).start(),
+                members.get(new ResilientRead<V>(map.getName(), cache, read, objects, fallbacks).start(), read),
                 Reading::servedBy);
     }
 
     private CompletableFuture<ServedBy> startRemove(K key) {
-        return decided(Operation.REMOVE, rows().remove(objects.key(key))).thenApply(outcome -> ServedBy.SHARD);
+        return measured(Operation.REMOVE, atTheShard(rows().remove(objects.key(key))), outcome -> ServedBy.SHARD)
+                .thenApply(outcome -> ServedBy.SHARD);
     }
 
     private CompletableFuture<Decision<V>> startPutIfAbsent(K key, V value) {
-        return decided(Operation.PUT_IF_ABSENT, rows().putIfAbsent(objects.key(key), objects.value(value)))
-                .thenCompose(this::decision);
+        Object stored = objects.value(value);
+        return decided(rows().putIfAbsent(objects.key(key), stored), key, null, stored);
     }
 
     private CompletableFuture<Decision<V>> startPutIfAbsent(K key, V value, Duration ttl) {
-        return decided(Operation.PUT_IF_ABSENT, rows().putIfAbsent(objects.key(key), objects.value(value), ttl))
-                .thenCompose(this::decision);
+        Object stored = objects.value(value);
+        return decided(rows().putIfAbsent(objects.key(key), stored, ttl), key, null, stored);
     }
 
     private CompletableFuture<Decision<V>> startReplace(K key, V expected, V value) {
-        return decided(
-                        Operation.REPLACE,
-                        rows().replace(objects.key(key), objects.value(expected), objects.value(value)))
-                .thenCompose(this::decision);
+        Object stored = objects.value(value);
+        return decided(rows().replace(objects.key(key), objects.value(expected), stored), key, expected, stored);
     }
 
-    private CompletableFuture<DirectOutcome> decided(Operation name, DirectOperation operation) {
+    private CompletableFuture<DirectOutcome> atTheShard(DirectOperation operation) {
+        return new ResilientDecision(map.getName(), operation, null, fallbacks).start();
+    }
+
+    /** @param expected null for a putIfAbsent */
+    private CompletableFuture<Decision<V>> decided(
+            DirectOperation operation, K key, @Nullable V expected, Object stored) {
         return measured(
-                name, new ResilientDecision(map.getName(), operation, fallbacks).start(), outcome -> ServedBy.SHARD);
+                        expected == null ? Operation.PUT_IF_ABSENT : Operation.REPLACE,
+                        members.decide(atTheShard(operation), operation, key, expected, stored),
+                        outcome -> ServedBy.SHARD)
+                .thenCompose(this::decision);
     }
 
     private CompletableFuture<Decision<V>> decision(DirectOutcome outcome) {
@@ -399,21 +409,11 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         CompletableFuture<T> staged = new CompletableFuture<>();
         try {
             var unused = start.get()
-                    .whenCompleteAsync((result, failure) -> complete(staged, result, failure), fallbacks.completions());
+                    .whenCompleteAsync(
+                            (result, failure) -> Stages.complete(staged, result, failure), fallbacks.completions());
         } catch (RuntimeException refused) {
             staged.completeExceptionally(refused);
         }
         return staged;
-    }
-
-    private static <T> void complete(CompletableFuture<T> staged, T result, @Nullable Throwable failure) {
-        if (failure == null) {
-            staged.complete(result);
-        } else {
-            staged.completeExceptionally(
-                    failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure);
-        }
     }
 }

@@ -5,9 +5,7 @@ import io.throughline.client.MemberAnswer.Kind;
 import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.mapstore.ErrorCode;
-import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
-import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.DirectOutcome;
@@ -64,7 +62,8 @@ final class ResilientPut {
 
     private void attempt(Permit permit) {
         SentAttempt attempt = operation.attempt(fallbacks.config().cacheTimeout());
-        CompletableFuture<Void> answer = send(attempt.attempt());
+        CompletableFuture<Void> answer =
+                set(map, key, new AttemptEnvelope(attempt.attempt(), value), operation.ttlMillis());
         Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> timedOut(permit, attempt));
         Stages.whenDone(answer, (done, failure) -> {
             timeout.cancel(false);
@@ -76,12 +75,11 @@ final class ResilientPut {
         });
     }
 
-    private CompletableFuture<Void> send(Attempt attempt) {
+    static CompletableFuture<Void> set(IMap<Object, Object> map, Object key, AttemptEnvelope envelope, long ttlMillis) {
         try {
-            AttemptEnvelope envelope = new AttemptEnvelope(attempt, value);
-            CompletionStage<Void> answer = operation.ttlMillis() == 0
+            CompletionStage<Void> answer = ttlMillis == 0
                     ? map.setAsync(key, envelope)
-                    : map.setAsync(key, envelope, operation.ttlMillis(), TimeUnit.MILLISECONDS);
+                    : map.setAsync(key, envelope, ttlMillis, TimeUnit.MILLISECONDS);
             return answer.toCompletableFuture();
         } catch (RuntimeException notSent) {
             return CompletableFuture.failedFuture(notSent);
@@ -154,16 +152,8 @@ final class ResilientPut {
         DirectLane lane = fallbacks.lane(operation.shard());
         if (!lane.offer(() -> atTheShard(permit, attempt))) {
             Permit.giveBack(permit, false);
-            result.completeExceptionally(overloaded(lane, attempt));
+            result.completeExceptionally(lane.overloaded(operation, attempt));
         }
-    }
-
-    private ThroughlineException overloaded(DirectLane lane, @Nullable SentAttempt attempt) {
-        String wayOut = "Slow down and try again.";
-        return attempt == null
-                ? operation.refused(ErrorCode.OVERLOADED, lane.overloaded(), wayOut, null)
-                : operation.unknown(
-                        ErrorCode.OVERLOADED, "the cache gave no answer, and " + lane.overloaded(), wayOut, null);
     }
 
     private void atTheShard(@Nullable Permit permit, @Nullable SentAttempt attempt) {

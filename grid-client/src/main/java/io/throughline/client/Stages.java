@@ -1,6 +1,7 @@
 package io.throughline.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,5 +18,16 @@ final class Stages {
     @SuppressWarnings("FutureReturnValueIgnored")
     static <T> void whenDone(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> then) {
         future.whenCompleteAsync(then, Runnable::run);
+    }
+
+    static <T> void complete(CompletableFuture<T> staged, T result, @Nullable Throwable failure) {
+        if (failure == null) {
+            staged.complete(result);
+        } else {
+            staged.completeExceptionally(
+                    failure instanceof CompletionException && failure.getCause() != null
+                            ? failure.getCause()
+                            : failure);
+        }
     }
 }

@@ -10,6 +10,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.nearcache.NearCacheStats;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,15 +58,19 @@ class SerializedMapsTest {
 
     public record Customer(long id, String name, double balance) {}
 
-    private record Unchanged() implements MapInterceptor {
+    /** Stores numbers negated, and rejects 13. */
+    private static class Negating implements MapInterceptor {
         @Override
-        public Object interceptGet(Object value) {
-            return value;
+        public @Nullable Object interceptGet(@Nullable Object value) {
+            return value instanceof Integer number ? Integer.valueOf(-number) : value;
         }
 
         @Override
-        public Object interceptPut(Object old, Object value) {
-            return value;
+        public @Nullable Object interceptPut(Object old, Object value) {
+            if (value.equals(13)) {
+                throw new IllegalArgumentException("13 is unlucky");
+            }
+            return interceptGet(value);
         }
 
         @Override
@@ -81,6 +87,8 @@ class SerializedMapsTest {
         @Override
         public void afterRemove(Object value) {}
     }
+
+    private static final class Watching extends Negating implements ReadOnly {}
 
     /** Turns into the name of the thread that deserializes it. */
     private static final class Witness implements Serializable {
@@ -268,12 +276,66 @@ class SerializedMapsTest {
     }
 
     @Test
-    void a_put_through_an_interceptor_is_refused_because_it_would_lose_its_deadline() {
-        member.getMap("intercepted").addInterceptor(new Unchanged());
+    void members_serve_every_value_while_a_map_has_an_interceptor() {
+        ResilientMap<Object> map = grid.map("intercepted");
+        with(new Negating(), () -> {
+            map.remove("a"); // From now on, this client would read the key from its shard.
+            assertThat(map.putIfAbsent("a", "text").applied()).isTrue();
+            assertThat(map.replace("a", "text", 1).applied()).isTrue();
+            assertThat(map.get("a")).isEqualTo(new Reading<>(1, ServedBy.CACHE));
+            assertThat(map.putIfAbsent("a", 2)).isEqualTo(new Decision<>(false, 1));
+            assertThatThrownBy(() -> map.replace("a", 1, 2)).hasMessageContaining("Use an entry processor");
+            assertThatThrownBy(() -> map.put("a", 13))
+                    .isInstanceOf(RefusedException.class)
+                    .hasMessageContaining("unlucky");
+            assertThat(map.put("a", 3)).isEqualTo(ServedBy.CACHE);
+        });
 
-        assertThatThrownBy(() -> grid.map("intercepted").put("a", 1))
-                .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("without interceptors");
+        assertThat(map.get("a")).isEqualTo(new Reading<>(-3, ServedBy.SHARD));
+        with(new Watching(), () -> assertThat(map.get("a").servedBy()).isEqualTo(ServedBy.SHARD));
+    }
+
+    @Test
+    void an_intercepted_put_that_no_member_takes_is_refused_and_never_stored() throws IOException {
+        Path impatient = Files.writeString(
+                settings.resolveSibling("impatient.yaml"),
+                Files.readString(settings)
+                        .replaceFirst("fallback: .cache-timeout: 10s.*", "attempts: {max-clock-skew: 3s}"));
+        IMap<String, Object> plain = member.getMap("intercepted");
+        try (ResilientGrid other = ResilientGrid.open(client, impatient, new SimpleMeterRegistry())) {
+            with(new Negating(), () -> {
+                plain.lock("late");
+                assertThatThrownBy(() -> other.map("intercepted").put("late", 1))
+                        .hasMessageContainingAll("[REFUSED MAP_INTERCEPTED]", "did not answer");
+                plain.unlock("late");
+
+                assertThat(plain.get("late")).isNull();
+            });
+        }
+    }
+
+    @Test
+    void a_client_works_on_shards_of_an_earlier_release_and_notices_their_migration() {
+        String rename = "ALTER TABLE throughline.%s RENAME TO %s";
+        SHARDS.forEach(shard -> shared.sql(shard, "serialized").update(rename.formatted("intercepted_map", "hidden")));
+        try (ResilientGrid other = ResilientGrid.open(client, settings, new SimpleMeterRegistry())) {
+            ResilientMap<Object> map = other.map("intercepted");
+            assertThat(map.putIfAbsent("early", 1).applied()).isTrue();
+            assertThat(map.get("early")).isEqualTo(new Reading<>(1, ServedBy.SHARD));
+
+            SHARDS.forEach(
+                    shard -> shared.sql(shard, "serialized").update(rename.formatted("hidden", "intercepted_map")));
+            with(new Negating(), () -> assertThat(map.get("early").value()).isEqualTo(-1));
+        }
+    }
+
+    private void with(MapInterceptor interceptor, Runnable calls) {
+        String id = member.getMap("intercepted").addInterceptor(interceptor);
+        try {
+            calls.run();
+        } finally {
+            member.getMap("intercepted").removeInterceptor(id);
+        }
     }
 
     @Test

@@ -58,5 +58,7 @@ public enum ErrorCode {
     /** A call that writes to a whole map has stopped after it may have changed some entries. */
     CALL_INCOMPLETE,
     /** The map can't keep this time to live or max-idle time, because of its {@code entry-ttl}. */
-    EXPIRY_UNSUPPORTED
+    EXPIRY_UNSUPPORTED,
+    /** The map has an interceptor, which only members can run, and no member has served the resilient client's call. */
+    MAP_INTERCEPTED
 }

@@ -48,8 +48,7 @@ final class AttemptSerializer implements StreamSerializer<Object> {
         byte version = in.readByte();
         if (version == AttemptEnvelope.SERIALIZED_VERSION) {
             // Deserialized, the value could be a shared object such as a small Integer, which can't carry a note.
-            throw invalid(
-                    "it holds a serialized value, which only a map with value-format any and without interceptors takes");
+            throw invalid("it holds a serialized value, which only a map with value-format any takes");
         }
         if (version != VERSION) {
             throw invalid("its version is " + version + ", and this member reads version " + VERSION

@@ -33,11 +33,6 @@ public final class OpenedAttempts {
         return byValue.asMap().remove(value);
     }
 
-    /** For a store that begins again, which may be given the same object. */
-    public void giveBack(Object value, Attempt attempt) {
-        byValue.put(value, attempt);
-    }
-
     /** Returns the value inside an envelope, and notes its attempt. Any other value is returned as it is. */
     public Serialized open(Serialized value) {
         if (value.type() != AttemptEnvelope.TYPE_ID) {

@@ -84,6 +84,12 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Keeps the values that executeOnKeys has found until the processor has seen them.",
             "The processor gets null for a row whose entry has just expired."),
+    INTERCEPTORS(
+            Kind.CORRECTION,
+            LackedBy.ENTERPRISE,
+            "Calls interceptors once for each write and never for a load, and tells resilient clients which maps have any.",
+            "putAll and fallbacks skip an interceptor, loaded rows pass through it twice, and a resilient put loses its"
+                    + " deadline. Use no interceptor that changes values."),
     BACKUP_VALUES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,

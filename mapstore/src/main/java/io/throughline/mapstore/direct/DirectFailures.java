@@ -1,6 +1,7 @@
 package io.throughline.mapstore.direct;
 
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.row.RowOperation;
@@ -110,6 +111,14 @@ final class DirectFailures {
 
     ThroughlineException notReplicated(Obstacle obstacle, boolean mayBeStored) {
         return failed(mayBeStored, ErrorCode.NOT_REPLICATED, obstacle.what(), obstacle.wayOut());
+    }
+
+    RefusedException leftToMembers() {
+        return operation.refused(
+                ErrorCode.MAP_INTERCEPTED,
+                "the map has an interceptor, which only members can run",
+                "Use a member.",
+                null);
     }
 
     UnknownOutcomeException altered() {

@@ -14,6 +14,7 @@ import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.TableLocks;
 import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import java.sql.SQLException;
@@ -33,6 +34,7 @@ final class DirectShard implements AutoCloseable {
 
     private final GridConfig config;
     private final ShardClock clock = new ShardClock();
+    private final InterceptorMarks marks = new InterceptorMarks();
     private final ShardPool pool;
     private final StandbyReads standbys;
     private final Map<String, TableReads> reads = new ConcurrentHashMap<>();
@@ -42,12 +44,12 @@ final class DirectShard implements AutoCloseable {
     DirectShard(GridConfig config, ShardConfig shard, MeterRegistry meters) {
         this.config = config;
         this.mustBeGuarded = !config.acknowledgesDegraded();
-        this.statement = new DirectStatement(config.attempts().maxClockSkew(), CommitGuard.of(config));
+        this.statement = new DirectStatement(config.attempts().maxClockSkew(), CommitGuard.of(config), marks);
         ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "throughline client");
         this.pool = new ShardPool(
                 shard.name(),
-                new VerifiedPrimary(connections.primaryOf(shard), shard.name(), clock),
+                new VerifiedPrimary(connections.primaryOf(shard), shard.name(), clock, marks),
                 1,
                 config.fallback().connections(),
                 config.connections().connectTimeout(),
@@ -192,6 +194,7 @@ final class DirectShard implements AutoCloseable {
             }
             case FORGOTTEN -> throw failures.forgotten();
             case NOT_REPLICATED -> throw failures.notReplicated(reply.obstacle(), copies.mayArrive());
+            case LEFT_TO_MEMBERS -> throw failures.leftToMembers();
             case ALTERED -> throw failures.altered();
         };
     }
@@ -199,7 +202,8 @@ final class DirectShard implements AutoCloseable {
     TableReads reads(Table table) {
         return reads.computeIfAbsent(
                 table.map(),
-                map -> new TableReads(table, pool, standbys, config.read().batchLimit()));
+                map -> new TableReads(
+                        table, pool, standbys, marks, config.read().batchLimit()));
     }
 
     /** Closes the connections. */

@@ -6,6 +6,7 @@ import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.DirectStatement;
+import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,15 +33,17 @@ final class TableReads {
     private final Table table;
     private final ShardPool pool;
     private final StandbyReads standbys;
+    private final InterceptorMarks marks;
     private final int batchLimit;
     private final Map<PendingRead, Turns> waiting = new LinkedHashMap<>();
     private final Semaphore queries = new Semaphore(QUERIES_AT_ONCE);
 
     /** @param batchLimit keys in one query */
-    TableReads(Table table, ShardPool pool, StandbyReads standbys, int batchLimit) {
+    TableReads(Table table, ShardPool pool, StandbyReads standbys, InterceptorMarks marks, int batchLimit) {
         this.table = table;
         this.pool = pool;
         this.standbys = standbys;
+        this.marks = marks;
         this.batchLimit = batchLimit;
     }
 
@@ -161,7 +164,15 @@ final class TableReads {
         try {
             Map<Key, Object> columns = columns(
                     connection.jdbc(), reads.stream().map(PendingRead::key).toList());
-            reads.forEach(read -> read.found(columns.get(read.key()), begun));
+            boolean marked = !columns.isEmpty() && marks.has(connection.jdbc(), table.map());
+            for (PendingRead read : reads) {
+                Object column = columns.get(read.key());
+                if (marked && column != null) {
+                    read.fail(read.failures().leftToMembers());
+                } else {
+                    read.found(column, begun);
+                }
+            }
             return true;
         } catch (SQLException failure) {
             boolean refused = connection.endFailedRead(failure) == FailureKind.ROW && reads.size() == 1;

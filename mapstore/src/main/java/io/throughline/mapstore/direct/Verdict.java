@@ -25,6 +25,8 @@ enum Verdict {
     FORGOTTEN,
     /** The write would not have been durable, so nothing was written. */
     NOT_REPLICATED,
+    /** The map has interceptors. No copy has been taken, and the seal keeps the earlier ones out. */
+    LEFT_TO_MEMBERS,
     /** A trigger or a rule has skipped or changed it. */
     ALTERED;
 
@@ -60,6 +62,9 @@ enum Verdict {
                             && overwritten(reply.attempts(), firstSent)
                     ? WRITTEN
                     : FORGOTTEN;
+        }
+        if (reply.leftToMembers()) {
+            return LEFT_TO_MEMBERS;
         }
         if (!holds(write, reply.column())) {
             return CONDITION_FAILED;

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.direct;
 
 import io.throughline.mapstore.shard.ConnectionSource;
+import io.throughline.mapstore.table.InterceptorMarks;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,11 +23,13 @@ final class VerifiedPrimary implements ConnectionSource {
     private final DataSource primary;
     private final String shard;
     private final ShardClock clock;
+    private final InterceptorMarks marks;
 
-    VerifiedPrimary(DataSource primary, String shard, ShardClock clock) {
+    VerifiedPrimary(DataSource primary, String shard, ShardClock clock, InterceptorMarks marks) {
         this.primary = primary;
         this.shard = shard;
         this.clock = clock;
+        this.marks = marks;
     }
 
     @Override
@@ -34,6 +37,7 @@ final class VerifiedPrimary implements ConnectionSource {
         Connection connection = primary.getConnection();
         try {
             verify(connection);
+            marks.isInstalled(connection); // This saves the first write a round trip.
             return connection;
         } catch (SQLException e) {
             connection.close();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param now milliseconds since 1970, on the shard's clock
  * @param obstacle why the row would not be durable
  * @param intercepted whether the table has a trigger or a rule that can skip or change a write
+ * @param leftToMembers whether the map has interceptors, so that this copy was not allowed to write
  * @param durable whether the commit is as durable as promised
  */
 public record DirectReply(
@@ -24,6 +25,7 @@ public record DirectReply(
         long now,
         Obstacle obstacle,
         boolean intercepted,
+        boolean leftToMembers,
         boolean durable) {
 
     public DirectReply {

@@ -2,6 +2,7 @@ package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.DirectWrite;
+import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
 import java.sql.Array;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxClockSkew how far ahead of the shard's clock a deadline may be
  */
-public record DirectStatement(Duration maxClockSkew, CommitGuard guard) {
+public record DirectStatement(Duration maxClockSkew, CommitGuard guard, InterceptorMarks marks) {
 
     /**
      * @param deadline later than that of every copy sent before
@@ -36,16 +37,22 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard) {
         Table table = write.table();
         Sql rows = seal ? table.directWrites().seal(write.address(), deadline, maxClockSkew) : Sql.of();
         rows.then(table.directWrites().write(write, deadline, forgottenFrom, maxClockSkew));
-        Sql sql = Sql.of("BEGIN", check(table)).then(rows).then(WriterGuard.commit(guard));
+        // A remove has no value that an interceptor could change.
+        Sql marked = write.value() == null ? Sql.of("false") : marks.condition(connection, table.map());
+        Sql sql = Sql.of("BEGIN", check(table, marked))
+                .withParametersOf(marked)
+                .then(rows)
+                .then(WriterGuard.commit(guard));
         try (PreparedStatement statement = sql.prepare(connection)) {
             statement.execute();
             return reply(statement, table, rows, seal);
         }
     }
 
-    private String check(Table table) {
-        return "SELECT guard.obstacle, guard.intercepted, set_config('throughline.may_write', ("
-                + guard.allows(List.of(table)) + ")::text, true) FROM " + guard.inspect(List.of(table));
+    private String check(Table table, Sql marked) {
+        return "SELECT guard.obstacle, guard.intercepted, marked, set_config('throughline.may_write', (NOT marked AND ("
+                + guard.allows(List.of(table)) + "))::text, true) FROM (SELECT " + marked.text()
+                + " AS marked) AS map, " + guard.inspect(List.of(table));
     }
 
     /** The results are, in order: BEGIN, the guard, the seal where there is one, the write, the row, COMMIT, the replication. */
@@ -53,10 +60,12 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard) {
         statement.getMoreResults();
         Obstacle obstacle;
         boolean intercepted;
+        boolean marked;
         try (ResultSet row = statement.getResultSet()) {
             row.next();
             obstacle = Obstacle.valueOf(row.getString(1));
             intercepted = row.getBoolean(2);
+            marked = row.getBoolean(3);
         }
         rows.skipToLastResult(statement);
         try (ResultSet row = statement.getResultSet()) {
@@ -75,7 +84,7 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard) {
                         && obstacle == Obstacle.NONE
                         && !CancelledWait.warnedOf(statement)
                         && guard.confirm(statement.getConnection(), after);
-                return new DirectReply(taken, notBefore, column, attempts, now, obstacle, intercepted, durable);
+                return new DirectReply(taken, notBefore, column, attempts, now, obstacle, intercepted, marked, durable);
             } catch (SQLException failure) {
                 throw CommitGuard.failedAfterCommit(failure);
             }

@@ -5,10 +5,7 @@ import io.throughline.mapstore.compact.SchemaRows;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.SqlTerms;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,29 +27,6 @@ public record SchemaStatement(CommitGuard guard) {
                 .with(schema.typeName())
                 .with(schema.fieldNames().toArray(String[]::new))
                 .with(schema.fieldKinds().toArray(String[]::new));
-        Sql commit = WriterGuard.commit(guard);
-        Sql sql = Sql.of(
-                "BEGIN",
-                "SELECT guard.obstacle, set_config('throughline.may_write', (" + guard.allows(List.of())
-                        + ")::text, true) FROM " + guard.inspectTables(List.of(SchemaRows.TABLE)));
-        try (PreparedStatement statement = sql.then(row).then(commit).prepare(connection)) {
-            statement.execute();
-            statement.getMoreResults();
-            Obstacle obstacle;
-            try (ResultSet before = statement.getResultSet()) {
-                before.next();
-                obstacle = Obstacle.valueOf(before.getString(1));
-            }
-            row.skipToLastResult(statement);
-            commit.skipToLastResult(statement);
-            if (guard.enforced() && obstacle != Obstacle.NONE) {
-                return Optional.of(obstacle.what());
-            }
-            try (ResultSet after = statement.getResultSet()) {
-                boolean lost =
-                        guard.enforced() && (CancelledWait.warnedOf(statement) || !guard.confirm(connection, after));
-                return lost ? Optional.of("the commit is on the primary only") : Optional.empty();
-            }
-        }
+        return new DurableStatement(guard, SchemaRows.TABLE).write(connection, row);
     }
 }

@@ -11,7 +11,6 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
-import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
@@ -137,6 +136,11 @@ public final class GridMapStore
         return map().attempts().open(value);
     }
 
+    @Override
+    public @Nullable Attempt takeAttempt(Object value) {
+        return map().attempts().take(value);
+    }
+
     /** The grid outlives its maps: it ends with the member. */
     @Override
     public void destroy() {}
@@ -216,18 +220,8 @@ public final class GridMapStore
         Partition partition = map().partitionOf(key);
         PendingWrite write = pending(verb, key, value, partition);
         if (!isOfBackup(partition)) {
-            try {
-                submit(write);
-                return await(write, key);
-            } catch (BeginAgainException again) {
-                Attempt attempt = write.row().attempt();
-                if (attempt != null) {
-                    map().attempts()
-                            .giveBack(
-                                    Objects.requireNonNull(TimedWrite.of(value).value()), attempt);
-                }
-                throw again;
-            }
+            submit(write);
+            return await(write, key);
         }
         return null;
     }

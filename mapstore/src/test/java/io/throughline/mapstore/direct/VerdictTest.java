@@ -37,7 +37,7 @@ class VerdictTest {
     }
 
     private static DirectReply reply(boolean taken, long notBefore, @Nullable String value) {
-        return new DirectReply(taken, notBefore, value, List.of(), NOW, Obstacle.NONE, false, true);
+        return new DirectReply(taken, notBefore, value, List.of(), NOW, Obstacle.NONE, false, false, true);
     }
 
     @Test
@@ -75,12 +75,12 @@ class VerdictTest {
 
     @Test
     void without_replication_nothing_was_written() {
-        DirectReply off = new DirectReply(false, 0, null, List.of(), NOW, Obstacle.NO_REPLICATION, false, false);
+        DirectReply off = new DirectReply(false, 0, null, List.of(), NOW, Obstacle.NO_REPLICATION, false, false, false);
         assertThat(verdict(Kind.PUT, off, NOW)).isEqualTo(Verdict.NOT_REPLICATED);
     }
 
     private static DirectReply remembering(Long... attempts) {
-        return new DirectReply(false, 0, "other", List.of(attempts), NOW, Obstacle.NONE, false, true);
+        return new DirectReply(false, 0, "other", List.of(attempts), NOW, Obstacle.NONE, false, false, true);
     }
 
     /** Of an operation whose first copy was sent at 500,000. */

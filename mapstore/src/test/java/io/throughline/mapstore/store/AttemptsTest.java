@@ -138,7 +138,7 @@ class AttemptsTest {
         public void afterRemove(Object oldValue) {}
     }
 
-    /** Its store begins again, and an interceptor has it begin with the very object that came out of the envelope. */
+    /** Its store begins again, after an interceptor has had its envelope opened. */
     @Test
     void an_attempt_that_has_met_a_locked_row_is_one_still() throws Exception {
         String key = grid.keyOn(grid.member(0), "shard-1");

@@ -12,6 +12,7 @@ import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.WriteStatement;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.DirectWrite.Kind;
+import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import java.nio.file.Files;
@@ -130,7 +131,7 @@ class RowAgreementTest {
     @Test
     void direct_writes_and_removes() throws SQLException {
         Map<String, Row> given = given(DIRECT_ROWS);
-        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS);
+        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS, new InterceptorMarks());
         Map<String, Row> expected = new HashMap<>();
         int taken = 0;
         for (Map.Entry<String, Row> entry : given.entrySet()) {
@@ -159,7 +160,7 @@ class RowAgreementTest {
     @Test
     void an_attempt_is_taken_again_before_its_deadline_when_four_others_were() throws SQLException {
         shard.holds(Map.of());
-        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS);
+        DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS, new InterceptorMarks());
         RowWrite attempt = new RowWrite(AgreementShard.row("key"), AFTER, new Attempt(now + 50_000, 2));
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.APPLIED);
         for (long id = 4; id <= 8; id += 2) {

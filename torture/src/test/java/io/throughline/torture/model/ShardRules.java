@@ -157,6 +157,7 @@ final class ShardRules implements Rules {
                 state.now(),
                 Obstacle.NONE,
                 false,
+                false,
                 true);
     }
 

@@ -70,13 +70,7 @@ final class HeldEntries {
     @Nullable
     CompletableFuture<Sample> sample(String map, int partition) {
         RecordStore<?> store = maps().getExistingRecordStore(partition, map);
-        // Hazelcast lets interceptors change what getAll loads, so such an entry may rightly differ from its row.
-        if (store == null
-                || store.size() == 0
-                || !store.getMapContainer()
-                        .getInterceptorRegistry()
-                        .getInterceptors()
-                        .isEmpty()) {
+        if (store == null || store.size() == 0) {
             return null;
         }
         return onPartition(partition, () -> {

@@ -16,6 +16,7 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.ClearOperationFactory;
 import com.hazelcast.map.impl.operation.MultipleEntryWithPredicateOperation;
 import com.hazelcast.query.Predicate;
+import com.hazelcast.query.Predicates;
 import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.NodeEngine;
@@ -126,7 +127,7 @@ final class StoredWrites {
     private void onShard(ShardScanner shard, EntryProcessor processor, Search search, Consumer<MapEntries> answers) {
         Key after = null;
         do {
-            Page page = rows.page(shard, search, after, KEYS_PER_PAGE);
+            Page page = rows.page(shard, ofRows(search), after, KEYS_PER_PAGE);
             List<CompletableFuture<MapEntries>> sent = new ArrayList<>();
             page.entries().stream()
                     .<Data>map(QueryableEntry::getKeyData)
@@ -136,6 +137,17 @@ final class StoredWrites {
             sent.forEach(answer -> answers.accept(answer.join()));
             after = page.last();
         } while (after != null && !failed.get());
+    }
+
+    /** The predicate is meant for what {@code interceptGet} makes of a row, which only the owner sees. */
+    private Search ofRows(Search search) {
+        return rows.context()
+                        .getMapContainer(map)
+                        .getInterceptorRegistry()
+                        .getInterceptors()
+                        .isEmpty()
+                ? search
+                : new Search(Predicates.alwaysTrue(), search.partitions(), false);
     }
 
     private CompletableFuture<MapEntries> send(

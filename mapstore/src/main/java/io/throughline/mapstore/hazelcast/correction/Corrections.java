@@ -49,7 +49,7 @@ final class Corrections {
 
     /** Returns the first step of an operation whose turn has come. */
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
-        Route route = GridRecordStore.of(state).route(routeOf(state), state);
+        Route route = InterceptorRoute.after(GridRecordStore.of(state).route(routeOf(state), state), state);
         Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
         // An operation without steps of its own, such as evict, never reaches the store.
         return hazelcasts == UtilSteps.DIRECT_RUN_STEP ? first : InputCheck.before(first, state);

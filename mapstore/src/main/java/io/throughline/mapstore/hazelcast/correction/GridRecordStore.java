@@ -5,6 +5,7 @@ import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.BiTuple;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapStoreWrapper;
@@ -22,6 +23,7 @@ import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +159,10 @@ public class GridRecordStore extends DefaultRecordStore {
         return transactionLocks;
     }
 
+    boolean hasInterceptors() {
+        return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty();
+    }
+
     boolean isInPartition(Data key) {
         return mapServiceContext.getNodeEngine().getPartitionService().getPartitionId(key) == partitionId;
     }
@@ -198,6 +204,25 @@ public class GridRecordStore extends DefaultRecordStore {
             keys.forEach(key -> InputCheck.checkKey(key, getAll));
         }
         return found;
+    }
+
+    /** Hazelcast passes these rows through {@code interceptPut}, although they are its results. It does not for a single load. */
+    @Override
+    @SuppressWarnings("unchecked") // The list holds each key, followed by its value and time to live.
+    public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
+        if (!hasInterceptors()) {
+            return super.putAndGetLoadedEntries(keysAndLoaded, caller);
+        }
+        Map<Data, Object> entries = new HashMap<>();
+        for (int index = 0; index < keysAndLoaded.size(); index += 2) {
+            Data key = (Data) keysAndLoaded.get(index);
+            BiTuple<Object, Long> loaded = (BiTuple<Object, Long>) keysAndLoaded.get(index + 1);
+            entries.put(key, loaded.element1);
+            if (!shouldEvict() && getRecordOrNull(key, false) == null) {
+                onLoadRecord(key, loaded, false, caller, getNow());
+            }
+        }
+        return entries;
     }
 
     /** A backup never loads: it would hold up its partition thread, and read a row that may be newer than the owner's change. */
@@ -388,6 +413,13 @@ public class GridRecordStore extends DefaultRecordStore {
      */
     @Override
     public @Nullable Object evict(Data key, boolean backup) {
+        Record record = hasInterceptors() ? storage.get(key) : null;
+        if (record != null) {
+            // The row stays. Hazelcast would call interceptRemove, whose veto would fail the get that finds the entry
+            // expired.
+            removeOrEvictEntry(key, record, true, backup);
+            return record.getValue();
+        }
         Object value = super.evict(key, backup);
         if (value == null && !backup) {
             invalidateNearCaches(key);

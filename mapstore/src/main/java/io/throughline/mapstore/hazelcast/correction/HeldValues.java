@@ -49,10 +49,22 @@ final class HeldValues implements RoutedStep.Route {
     }
 
     private void process(State state) {
+        values.putAll(loaded(state));
+        GridRecordStore store = GridRecordStore.of(state);
+        store.runAsIfInMemory(
+                values,
+                store.hasInterceptors()
+                        ? () -> InterceptedProcessors.processAll(state, state.getKeys())
+                        : () -> MultipleEntryOpSteps.PROCESS.runStep(state));
+    }
+
+    /** Returns the rows that an operation on several keys has loaded. */
+    static Map<Data, Object> loaded(State state) {
+        Map<Data, Object> rows = new HashMap<>();
         List<?> loaded = state.loadedKeyAndOldValueWithTtlPairs();
         for (int index = 0; index < loaded.size(); index += 2) {
-            values.put((Data) loaded.get(index), ((BiTuple<?, ?>) loaded.get(index + 1)).element1);
+            rows.put((Data) loaded.get(index), ((BiTuple<?, ?>) loaded.get(index + 1)).element1);
         }
-        GridRecordStore.of(state).runAsIfInMemory(values, () -> MultipleEntryOpSteps.PROCESS.runStep(state));
+        return rows;
     }
 }

@@ -3,6 +3,10 @@ package io.throughline.mapstore.hazelcast.hook;
 import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.internal.services.TransactionalService;
+import com.hazelcast.internal.util.ConstructorFunction;
+import com.hazelcast.map.impl.InterceptorRegistry;
+import com.hazelcast.map.impl.MapContainer;
+import com.hazelcast.map.impl.MapContainerImpl;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.event.FilteringStrategy;
@@ -12,7 +16,10 @@ import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
 import com.hazelcast.map.impl.nearcache.MapNearCacheManager;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The hooks into a member's map service. Each of them has one user. */
 public final class MapHooks {
@@ -20,6 +27,7 @@ public final class MapHooks {
     /** Hazelcast reads this field directly, so overriding its getter is not enough. */
     private static final String DATA_STORE = "mapDataStore";
 
+    private static final String INTERCEPTORS = "interceptorRegistry";
     private static final String FILTERS = "filteringStrategy";
 
     private final MapService service;
@@ -33,6 +41,32 @@ public final class MapHooks {
     /** A map keeps the providers that it finds when it is first used. */
     public void replaceOperations(MapOperationProviders providers) throws ReflectiveOperationException {
         PrivateFields.set(context.getClass(), "operationProviders", context, providers);
+    }
+
+    /** Calls a listener with each map that the member creates from now on, before any operation or record store has seen it. */
+    public void onNewMap(Consumer<MapContainer> listener) throws ReflectiveOperationException {
+        PrivateFields.<ConstructorFunction<String, MapContainer>>wrap(
+                context.getClass(), "mapConstructor", context, earlier -> name -> {
+                    MapContainer map = earlier.createNew(name);
+                    listener.accept(map);
+                    return map;
+                });
+    }
+
+    /** @param registries is given the name of each new map, and returns null to leave it Hazelcast's own registry */
+    public void replaceInterceptors(Function<String, @Nullable InterceptorRegistry> registries)
+            throws ReflectiveOperationException {
+        PrivateFields.require(MapContainerImpl.class, INTERCEPTORS);
+        onNewMap(map -> {
+            InterceptorRegistry registry = registries.apply(map.getName());
+            try {
+                if (registry != null) {
+                    PrivateFields.set(MapContainerImpl.class, INTERCEPTORS, map, registry);
+                }
+            } catch (ReflectiveOperationException missing) {
+                throw new LinkageError(missing.toString(), missing);
+            }
+        });
     }
 
     /** Wraps the service that creates and destroys the member's own {@code IMap}s. */

@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast.shared;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapServiceContext;
+import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
@@ -40,6 +41,10 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
         /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */
         Serialized open(Serialized value);
+
+        /** Returns the attempt of a value that has just come out of its envelope, and forgets it. */
+        @Nullable
+        Attempt takeAttempt(Object value);
     }
 
     /** @param map one of the grid's maps */

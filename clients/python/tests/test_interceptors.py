@@ -1,0 +1,44 @@
+"""A map that is marked as having interceptors. Members set that mark in SerializedMapsTest of grid-client."""
+
+import pytest
+from conftest import PATIENT
+from throughline import Decision, Reading, RefusedError, ServedBy
+
+
+def on_all_shards(grid, statement):
+    for primary in grid.primaries().values():
+        with primary:
+            primary.execute(statement)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def marked(grid):
+    on_all_shards(grid, "INSERT INTO throughline.intercepted_map VALUES ('kv')")
+    yield
+    on_all_shards(grid, "DELETE FROM throughline.intercepted_map")
+
+
+def test_members_serve_every_value(open_resilient, kv, key):
+    map = open_resilient(fallback=PATIENT).map("kv")
+    map.remove(key)
+    assert map.get(key) == Reading(None, ServedBy.SHARD)
+
+    assert map.put_if_absent(key, "one") == Decision(True, None)
+    assert kv.get_entry_view(key).value == "one"  # A direct write would have evicted it.
+    assert map.put_if_absent(key, "two") == Decision(False, "one")
+    assert map.replace(key, "other", "two") == Decision(False, "one")
+    assert map.replace(key, "one", "two") == Decision(True, None)
+    assert map.get(key) == Reading("two", ServedBy.CACHE)
+
+
+def test_a_put_that_no_member_takes_is_refused_and_never_stored(open_resilient, kv, shards, key):
+    map = open_resilient(attempts={"max-clock-skew": "3s"}).map("kv")
+    kv.lock(key)
+    try:
+        with pytest.raises(RefusedError, match=r"MAP_INTERCEPTED.*did not answer"):
+            map.put(key, "late")
+    finally:
+        kv.force_unlock(key)
+
+    assert kv.get(key) is None
+    assert shards.value("kv", key) is None

@@ -1,0 +1,126 @@
+package io.throughline.mapstore.feature.interceptors;
+
+import com.hazelcast.core.ReadOnly;
+import com.hazelcast.map.MapInterceptor;
+import com.hazelcast.map.impl.InterceptorRegistry;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.store.MapWiring;
+import io.throughline.mapstore.store.MemberCore;
+import io.throughline.mapstore.table.RowAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Marks a map on its shards while it has interceptors, because a resilient client must learn of them when no member answers. A mark
+ * outlasts a restart and {@code destroy}, as the rows do. Hazelcast forgets its interceptors at both. Thread-safe.
+ */
+public final class InterceptedMaps implements Feature {
+
+    private static final Logger log = LoggerFactory.getLogger(InterceptedMaps.class);
+
+    private final MemberCore core;
+    private final List<ShardMarks> shards;
+
+    /** The maps that had interceptors before this member started or created them anew, and that have got none since. */
+    private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
+
+    private final Set<String> marked = ConcurrentHashMap.newKeySet();
+
+    public InterceptedMaps(MemberCore core) {
+        this.core = core;
+        this.shards = core.shards().stream()
+                .map(shard -> new ShardMarks(shard.pool(), CommitGuard.of(core.config())))
+                .toList();
+    }
+
+    @Override
+    public void install() {
+        shards.forEach(shard -> marked.addAll(shard.read()));
+        Predicate<String> stored = core.config().storedMaps();
+        core.patches()
+                .installBeforeJoin(
+                        Patch.INTERCEPTORS,
+                        hooks -> hooks.maps().replaceInterceptors(map -> stored.test(map) ? new Registry(map) : null));
+    }
+
+    @Override
+    public @Nullable MapFeature forMap(MapWiring wiring) {
+        String map = wiring.table().map();
+        if (!marked.contains(map)) {
+            return null;
+        }
+        forgotten.add(map);
+        return new MapFeature() {
+            @Override
+            public void check(Verb verb, RowAddress row, Object value) {
+                if (forgotten.remove(map)) {
+                    log.warn(
+                            "Map {} is used without the interceptors that its rows were written with. Hazelcast forgets them at destroy"
+                                    + " and when all members restart. Add them again before the map is used (docs/guides/interceptors.md)",
+                            map);
+                }
+            }
+        };
+    }
+
+    /** It does not throw, because a joining member would then skip the interceptors of other maps ({@code PostJoinMapOperation}). */
+    private void tellShards(String map, boolean intercepted) {
+        forgotten.remove(map);
+        if (intercepted) {
+            marked.add(map);
+        } else {
+            marked.remove(map);
+        }
+        GridMapConfig settings = core.config().map(map).orElseThrow();
+        CompletableFuture.allOf(shards.stream()
+                        .filter(shard -> settings.isOn(shard.name()))
+                        .map(shard -> shard.set(map, intercepted))
+                        .toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, core.config().write().timeout().toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    @Override
+    public void close() {
+        shards.forEach(ShardMarks::close);
+    }
+
+    /** Hazelcast calls it on every member, and never on a partition thread. */
+    private final class Registry extends InterceptorRegistry {
+
+        private final String map;
+
+        Registry(String map) {
+            this.map = map;
+        }
+
+        @Override
+        public synchronized void register(String id, MapInterceptor interceptor) {
+            super.register(id, interceptor);
+            if (!(interceptor instanceof ReadOnly)) {
+                tellShards(map, true);
+            }
+        }
+
+        @Override
+        public synchronized boolean deregister(String id) {
+            boolean removed = super.deregister(id);
+            if (getInterceptors().stream().allMatch(ReadOnly.class::isInstance)) {
+                tellShards(map, false);
+            }
+            return removed;
+        }
+    }
+}
