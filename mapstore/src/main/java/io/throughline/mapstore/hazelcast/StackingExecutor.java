@@ -94,8 +94,7 @@ public final class StackingExecutor extends AbstractExecutorService implements M
         this.stacks = !states.isSwitchedOff(Patch.STACKED_STORES);
         this.supplierOfRunner = PrivateFields.handle(StepRunner.class, "stepSupplier", StepSupplier.class);
         StepFields.link();
-        this.concurrentRetries =
-                new ConcurrentRetries(supplierOfRunner, mapLanes.byPartition().size());
+        this.concurrentRetries = new ConcurrentRetries(supplierOfRunner);
         stepsOfMany.putAll(PutAllTogether.IN_PLACE_OF); // another Hazelcast without these steps shows it now
         stepsOfMany.putAll(ChangesTogether.IN_PLACE_OF);
     }

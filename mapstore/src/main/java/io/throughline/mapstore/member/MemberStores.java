@@ -121,7 +121,10 @@ public final class MemberStores implements AutoCloseable {
                         .toList(),
                 core.migrationRetries(),
                 partition -> features.forEach(feature -> feature.beforeGain(partition)),
-                partition -> features.forEach(feature -> feature.beforeServing(partition)));
+                partition -> {
+                    core.queues().partitionGained(partition);
+                    features.forEach(feature -> feature.beforeServing(partition));
+                });
         OrderedLeave leave = OrderedLeave.watch(member);
         core.shards().forEach(shard -> shard.open(member::isJoined, leave::begun));
         purge.start();

@@ -57,6 +57,7 @@ public final class MapWiring {
                 })
                 .orElseGet(() -> new GridRecordStore(place));
         features.forEach(feature -> feature.prepare(records));
+        core.queues().attach(records);
         return records;
     }
 

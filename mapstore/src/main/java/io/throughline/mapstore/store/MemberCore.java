@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.correction.OperationQueues;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.routing.Routes;
@@ -43,6 +44,7 @@ public final class MemberCore {
     private final Ownership ownership;
     private final MigrationRetries migrationRetries;
     private final HeapLimits heapLimits;
+    private final OperationQueues queues;
     private final Routes routes;
     private final MapLanes lanes;
     private final Map<String, MemberShard> shards = new LinkedHashMap<>();
@@ -71,6 +73,7 @@ public final class MemberCore {
                 .mapToInt(GridMapConfig::maxValueBytes)
                 .max()
                 .orElse(0));
+        this.queues = new OperationQueues(config.partitions());
         this.routes = new Routes(shardMap, config.shardsOfUserTables());
         Executor threads = patches.storePool();
         Iterator<LoadBudget> budgets =
@@ -158,6 +161,10 @@ public final class MemberCore {
 
     public MigrationRetries migrationRetries() {
         return migrationRetries;
+    }
+
+    public OperationQueues queues() {
+        return queues;
     }
 
     public HeapLimits heapLimits() {

@@ -5,7 +5,6 @@ import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.operation.PutTransientOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
-import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.map.impl.recordstore.expiry.ExpirySystem;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
@@ -45,18 +44,6 @@ final class KeptRecordStore extends GridRecordStore {
         throw new UnsupportedOperationException(
                 "Map '" + state.getOperation().getName()
                         + "' refuses putTransient, because it has keep-for and would serve that value in place of the row's. Use set.");
-    }
-
-    /**
-     * An operation that was queued when its map was destroyed ends in the map's new record store, but outside that store's queue
-     * ({@code StepSupplier.refreshState}). It may bring an old row there after that row's eviction.
-     */
-    @Override
-    protected void operationEnded() {
-        RecordStore<?> current = mapServiceContext.getExistingRecordStore(partitionId, name);
-        if (current != null && current != this) {
-            var unused = new ForgetOperation(name, null).start(mapServiceContext.getNodeEngine(), partitionId);
-        }
     }
 
     @Override

@@ -48,7 +48,8 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     }
 
     private final HeapGuard guard;
-    private final RecordStore<?> store;
+    private final String map;
+    private final int partition;
     private final PartitionClaims claims;
     private final Allowance operations;
     private final Map<MapOperation, Share> queue = new LinkedHashMap<>();
@@ -56,12 +57,12 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     private @Nullable String refusalOfPart;
     private long partRefusedAt;
 
-    CountedOperations(HeapGuard guard, RecordStore<?> store) {
+    CountedOperations(HeapGuard guard, String map, int partition) {
         this.guard = guard;
-        this.store = store;
-        this.operations = guard.operations(store.getName(), store.getPartitionId());
-        this.claims =
-                guard.loads(store.getName(), store.getPartitionId()).watch(store.getName(), store.getPartitionId());
+        this.map = map;
+        this.partition = partition;
+        this.operations = guard.operations(map, partition);
+        this.claims = guard.loads(map, partition).watch(map, partition);
     }
 
     @Override
@@ -152,7 +153,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     }
 
     private boolean belongsHere(Data key) {
-        return guard.engine().getPartitionService().getPartitionId(key) == store.getPartitionId();
+        return guard.engine().getPartitionService().getPartitionId(key) == partition;
     }
 
     /** The answer to another member is a copy of the value, and Hazelcast queues any number of them. */
@@ -178,6 +179,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         if (writesNoValues(operation)) {
             return 0;
         }
+        RecordStore<?> store = operation.getRecordStore();
         long large = HeapLimits.largePart(store.getOwnedEntryCost(), store.size());
         if (operation instanceof MultipleEntryOperation && large > 0) {
             long bytes = 0;
@@ -215,7 +217,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     }
 
     private RuntimeException refuse(MapOperation operation, String what, String wayOut) {
-        String story = "operation on map '" + store.getName() + "' (partition " + store.getPartitionId() + "): " + what;
+        String story = "operation on map '" + map + "' (partition " + partition + "): " + what;
         if (operation instanceof ReadonlyOperation) {
             return guard.overloads().refuse(story, wayOut);
         }
@@ -223,7 +225,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
             return guard.overloads().unknown(story + ". The processor may have run in other partitions", wayOut);
         }
         String others = operation instanceof KeyBasedMapOperation ? "" : "The call may have changed other partitions. ";
-        return guard.overloads().refuseWrite(store.getPartitionId(), story, others + wayOut);
+        return guard.overloads().refuseWrite(partition, story, others + wayOut);
     }
 
     private void begin(Share share) {

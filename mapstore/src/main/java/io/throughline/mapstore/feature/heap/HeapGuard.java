@@ -111,7 +111,7 @@ public final class HeapGuard implements Feature, MapFeature {
 
     @Override
     public void prepare(GridRecordStore records) {
-        records.queueIn(new CountedOperations(this, records));
+        records.queueIn(() -> new CountedOperations(this, records.getName(), records.getPartitionId()));
     }
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields; the limits that need none of them still apply */

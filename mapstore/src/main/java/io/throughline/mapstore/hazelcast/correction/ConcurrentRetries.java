@@ -2,7 +2,6 @@ package io.throughline.mapstore.hazelcast.correction;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
@@ -13,7 +12,7 @@ import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,18 +40,16 @@ public final class ConcurrentRetries {
     private final VarHandle queueOfRunner;
 
     /**
-     * The last runner of each map in each partition. A map is held weakly, so that a destroyed one is forgotten. A runner is held weakly
+     * The last runner of each queue. A queue is held weakly, so that it is forgotten with its record store. A runner is held weakly
      * because it keeps the operation that it began with.
      */
-    private final LoadingCache<MapContainer, AtomicReferenceArray<@Nullable WeakReference<StepRunner>>> lastByMap;
+    private final LoadingCache<Object, AtomicReference<@Nullable WeakReference<StepRunner>>> lastByQueue;
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
-    public ConcurrentRetries(VarHandle supplierOfRunner, int partitions) throws ReflectiveOperationException {
+    public ConcurrentRetries(VarHandle supplierOfRunner) throws ReflectiveOperationException {
         this.supplierOfRunner = supplierOfRunner;
-        this.lastByMap = Caffeine.newBuilder()
-                .weakKeys()
-                .executor(Runnable::run)
-                .build(map -> new AtomicReferenceArray<>(partitions));
+        this.lastByQueue =
+                Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(queue -> new AtomicReference<>());
         this.stepped = handlerIn(StepRunner.class);
         this.offloaded = handlerIn(Offload.class);
         this.queueOfRunner = PrivateFields.handle(StepRunner.class, "offloadedOperations", Set.class);
@@ -74,34 +71,28 @@ public final class ConcurrentRetries {
             return false;
         }
         leaveWithoutStepped(operation);
-        var last = lastByMap.get(operation.getMapContainer());
-        int partition = runner.getPartitionId();
-        WeakReference<StepRunner> reference = last.get(partition);
+        var last = lastByQueue.get((Object) queueOfRunner.get(runner));
+        WeakReference<StepRunner> reference = last.get();
         StepRunner other = reference == null ? null : reference.get();
         if (other == runner) {
             return false;
         }
-        if (other != null && operationOf(other) == operation && queueOf(other) == queueOf(runner)) {
+        if (other != null && operationOf(other) == operation) {
             return true;
         }
-        last.set(partition, new WeakReference<>(runner));
+        last.set(new WeakReference<>(runner));
         return false;
     }
 
-    /** How many maps have their last runners noted. */
-    long mapCount() {
-        lastByMap.cleanUp();
-        return lastByMap.estimatedSize();
+    /** How many queues have their last runners noted. */
+    long queueCount() {
+        lastByQueue.cleanUp();
+        return lastByQueue.estimatedSize();
     }
 
     private @Nullable MapOperation operationOf(StepRunner runner) {
         StepSupplier supplier = (StepSupplier) supplierOfRunner.getVolatile(runner);
         return supplier == null ? null : supplier.getOperation();
-    }
-
-    /** Another one if the map was destroyed, or the partition went away and came back. */
-    private Object queueOf(StepRunner runner) {
-        return queueOfRunner.get(runner);
     }
 
     private void leaveWithoutStepped(MapOperation operation) {

@@ -12,6 +12,7 @@ import com.hazelcast.map.impl.MapStoreWrapper;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.record.RecordFactory;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
@@ -33,6 +34,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,21 +70,18 @@ public class GridRecordStore extends DefaultRecordStore {
     private static final long SURELY_THERE_MILLIS = 200;
 
     private final AtomicInteger loading = new AtomicInteger();
-    private final TransactionLocks transactionLocks;
-    private OperationQueue queue;
+    private Supplier<Set<MapOperation>> newOperations = LinkedHashSet::new;
+    private @Nullable OperationQueue queue;
     private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
     private Map<Data, Object> asIfInMemory = Map.of();
 
-    @SuppressWarnings("this-escape") // The locks and the queue call this object only when an operation runs.
     public GridRecordStore(MapPartition place) {
         super(
                 place.map(),
                 place.partition(),
                 place.keys(),
                 place.map().getMapServiceContext().getNodeEngine().getLogger(GridRecordStore.class));
-        this.transactionLocks = new TransactionLocks(this);
-        this.queue = queueOf(new LinkedHashSet<>());
     }
 
     /** Returns the record store that the map's store chooses, or null if that store is not ours. */
@@ -96,13 +95,22 @@ public class GridRecordStore extends DefaultRecordStore {
         return records;
     }
 
-    /** Lets the operations wait in the given set, which is empty and keeps the order of arrival. */
-    public void queueIn(Set<MapOperation> operations) {
-        queue = queueOf(operations);
+    /** If the map has no queue in this partition yet, its operations will wait in such a set, which keeps the order of arrival. */
+    public void queueIn(Supplier<Set<MapOperation>> emptySet) {
+        newOperations = emptySet;
     }
 
-    private OperationQueue queueOf(Set<MapOperation> operations) {
-        return new OperationQueue(operations, transactionLocks, this::operationEnded);
+    OperationQueue newQueue(AtomicInteger gains) {
+        return new OperationQueue(newOperations.get(), new TransactionLocks(this), gains);
+    }
+
+    void use(OperationQueue shared) {
+        queue = shared;
+        shared.locks().moveTo(this);
+    }
+
+    private OperationQueue queue() {
+        return Objects.requireNonNull(queue, "OperationQueues attaches a record store before it is used");
     }
 
     public void addReadListener(ReadListener listener) {
@@ -123,9 +131,6 @@ public class GridRecordStore extends DefaultRecordStore {
     protected @Nullable Route route(@Nullable Route usual, State state) {
         return usual;
     }
-
-    /** Called when an operation leaves the queue, with an answer or an error. */
-    protected void operationEnded() {}
 
     /** Returns what the map's store is given for a value that is written with this time to live. */
     protected Object forStore(Object value, long ttl) {
@@ -152,11 +157,41 @@ public class GridRecordStore extends DefaultRecordStore {
 
     @Override
     public Set<MapOperation> getOffloadedOperations() {
-        return queue;
+        return queue();
+    }
+
+    /** Hazelcast's counter goes wrong when an operation arrives in one record store and ends in the next. */
+    @Override
+    public long getMapStoreOffloadedOperationsCount() {
+        return queue().size();
+    }
+
+    /** Hazelcast calls this before each step, just before it checks that the member owns the partition. */
+    @Override
+    public int beforeOperation() {
+        if (StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
+            queue().checkOwnedSinceArrival();
+        }
+        return super.beforeOperation();
+    }
+
+    /** The rows outlive their map, so the locks of transactions do too. Otherwise a commit could overwrite a write that it has not seen. */
+    @Override
+    public void destroy() {
+        transactionLocks().releaseOtherLocks();
+        if (getLockedEntryCount() == 0) {
+            super.destroy();
+            return;
+        }
+        reset();
+        mapServiceContext.getEventJournal().destroy(mapContainer.getObjectNamespace(), partitionId);
+        // A later destroy that finds no record store would clear the locks.
+        mapServiceContext.removeMapContainer(mapContainer);
+        mapServiceContext.getRecordStore(partitionId, name);
     }
 
     TransactionLocks transactionLocks() {
-        return transactionLocks;
+        return queue().locks();
     }
 
     boolean hasInterceptors() {
@@ -199,8 +234,8 @@ public class GridRecordStore extends DefaultRecordStore {
     @Override
     public MapEntries getInMemoryEntries(Set<Data> keys, long now) {
         MapEntries found = super.getInMemoryEntries(keys, now);
-        if (!keys.isEmpty() && !queue.isEmpty()) {
-            MapOperation getAll = queue.iterator().next();
+        if (!keys.isEmpty() && !queue().isEmpty()) {
+            MapOperation getAll = queue().iterator().next();
             keys.forEach(key -> InputCheck.checkKey(key, getAll));
         }
         return found;

@@ -2,10 +2,16 @@ package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.internal.serialization.SerializationService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.MapPartitionDestroyOperation;
+import com.hazelcast.map.impl.operation.steps.UtilSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.CustomStepAwareStorage;
+import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.map.impl.recordstore.StorageImpl;
 import com.hazelcast.map.impl.recordstore.expiry.ExpirySystem;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
@@ -26,7 +32,28 @@ final class GridStorage extends StorageImpl<Record> implements CustomStepAwareSt
     public void collectCustomSteps(Consumer<Step> steps) {
         // Some operations ask again before their last step, with another consumer.
         if (steps instanceof StepSupplier supplier) {
-            StepFields.setStep(supplier, Corrections.firstStep(StepFields.step(supplier), StepFields.state(supplier)));
+            StepFields.setStep(supplier, firstStep(StepFields.step(supplier), StepFields.state(supplier)));
         }
+    }
+
+    /**
+     * An operation that has waited behind a destroy belongs to the new map. Hazelcast would leave it the old map's interceptors and Near
+     * Caches, and would let an evictAll or a second destroy run without a record store.
+     */
+    private static Step<?> firstStep(Step<?> hazelcasts, State state) {
+        MapOperation operation = state.getOperation();
+        MapServiceContext maps = operation.getMapContainer().getMapServiceContext();
+        if (operation instanceof MapPartitionDestroyOperation) {
+            return maps.getExistingRecordStore(state.getPartitionId(), operation.getName()) == null
+                    ? UtilSteps.FINAL_STEP
+                    : hazelcasts;
+        }
+        RecordStore current = maps.getRecordStore(state.getPartitionId(), operation.getName());
+        operation.setMapContainer(current.getMapContainer());
+        if (current != state.getRecordStore()) {
+            operation.checkMapExists(); // This sets the operation's record store.
+            state.init(current, operation);
+        }
+        return Corrections.firstStep(hazelcasts, state);
     }
 }

@@ -1,9 +1,12 @@
 package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.spi.exception.PartitionMigratingException;
+import com.hazelcast.spi.impl.operationservice.BackupOperation;
 import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The queue in which the operations of one map and partition wait for each other. It tells {@link TransactionLocks} when an operation
@@ -13,17 +16,52 @@ final class OperationQueue extends AbstractSet<MapOperation> {
 
     private final Set<MapOperation> operations;
     private final TransactionLocks locks;
-    private final Runnable afterEach;
+    private final AtomicInteger gains;
+    private int knownGains;
 
-    /** @param operations is empty, and keeps the order of arrival */
-    OperationQueue(Set<MapOperation> operations, TransactionLocks locks, Runnable afterEach) {
-        this.afterEach = afterEach;
+    /** How many operations at the head of the queue arrived before the member last gained the partition. */
+    private int outdated;
+
+    /**
+     * @param operations is empty, and keeps the order of arrival
+     * @param gains counts how often the member has gained the partition
+     */
+    OperationQueue(Set<MapOperation> operations, TransactionLocks locks, AtomicInteger gains) {
         this.operations = operations;
         this.locks = locks;
+        this.gains = gains;
+    }
+
+    TransactionLocks locks() {
+        return locks;
+    }
+
+    /**
+     * Fails the running operation if another member has owned the partition since its arrival, because the values and locks that it has
+     * seen may have changed there. Hazelcast notices that only if the operation takes a step while the partition is away.
+     */
+    void checkOwnedSinceArrival() {
+        noteGain();
+        if (outdated == 0) {
+            return;
+        }
+        MapOperation running = operations.iterator().next();
+        if (running.validatesTarget() && !(running instanceof BackupOperation)) {
+            throw new PartitionMigratingException("partition " + running.getPartitionId()
+                    + " went to another member and came back during an operation on map '" + running.getName() + "'");
+        }
+    }
+
+    private void noteGain() {
+        if (knownGains != gains.get()) {
+            knownGains = gains.get();
+            outdated = operations.size();
+        }
     }
 
     @Override
     public boolean add(MapOperation operation) {
+        noteGain();
         boolean added = operations.add(operation);
         if (added) {
             locks.arrived(operation);
@@ -42,9 +80,9 @@ final class OperationQueue extends AbstractSet<MapOperation> {
         }
         try {
             locks.ended(operation);
-            afterEach.run();
         } finally {
             operations.remove(operation);
+            outdated = Math.max(0, outdated - 1);
         }
         return true;
     }

@@ -1,8 +1,12 @@
 package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.locksupport.LockResource;
+import com.hazelcast.internal.locksupport.LockSupportService;
+import com.hazelcast.internal.locksupport.LockSupportServiceImpl;
 import com.hazelcast.internal.locksupport.LockWaitNotifyKey;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.GetOpSteps;
@@ -25,6 +29,7 @@ import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +57,7 @@ final class TransactionLocks {
 
     private static final long NO_LEASE = -1;
 
-    private final GridRecordStore store;
+    private volatile GridRecordStore store;
     private final Map<MapOperation, State> reservations = new HashMap<>();
 
     /** The commit whose turn it is. */
@@ -62,6 +67,24 @@ final class TransactionLocks {
 
     TransactionLocks(GridRecordStore store) {
         this.store = store;
+    }
+
+    /** Called by the thread that creates the next record store of the map and partition. */
+    void moveTo(GridRecordStore successor) {
+        store = successor;
+    }
+
+    /** Releases every lock that no transaction holds or has reserved. */
+    void releaseOtherLocks() {
+        MapContainer map = store.getMapContainer();
+        LockSupportServiceImpl service =
+                map.getMapServiceContext().getNodeEngine().getService(LockSupportService.SERVICE_NAME);
+        for (LockResource lock : List.copyOf(service.getLockStore(store.getPartitionId(), map.getObjectNamespace())
+                .getLocks())) {
+            if (!lock.isTransactional() && !lock.isLocal()) {
+                store.forceUnlock(lock.getKey());
+            }
+        }
     }
 
     void arrived(MapOperation operation) {

@@ -113,19 +113,19 @@ class ConcurrentRetriesTest {
                 .getExecutionService()
                 .getExecutor(ExecutionService.MAP_STORE_OFFLOADABLE_EXECUTOR);
         var retries = (ConcurrentRetries) PrivateFields.get(StackingExecutor.class, "concurrentRetries", executor);
-        long before = retries.mapCount();
+        long before = retries.queueCount();
         List<IMap<String, String>> maps = IntStream.range(0, 20)
                 .mapToObj(number -> owner.<String, String>getMap("undeclared-" + number))
                 .toList();
         maps.forEach(map -> assertThatThrownBy(() -> map.set("a", "1")).hasMessageContaining("MAP_UNDECLARED"));
-        assertThat(retries.mapCount()).isEqualTo(before + maps.size());
+        assertThat(retries.queueCount()).isEqualTo(before + maps.size());
 
         maps.forEach(IMap::destroy);
 
         // Hazelcast's threads may still hold their last operation, and so its map.
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             System.gc();
-            assertThat(retries.mapCount()).isLessThan(before + maps.size() / 2);
+            assertThat(retries.queueCount()).isLessThan(before + maps.size() / 2);
         });
     }
 
