@@ -21,6 +21,6 @@ public record ConnectionsConfig(
         Tls tls,
         @Nullable Path rootCertificate) {
 
-    /** How many scans a member runs on one shard at the same time. Each has a connection outside the pool. */
-    public static final int FOR_SCANS = 3;
+    /** How many scans a member runs on one shard at the same time, one of them only for small maps. Each has a connection outside the pool. */
+    public static final int FOR_SCANS = 4;
 }

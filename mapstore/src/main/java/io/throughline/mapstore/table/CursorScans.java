@@ -43,8 +43,11 @@ record CursorScans(Table table, Queries queries, int pieceBytes) implements Tabl
     }
 
     @Override
-    public boolean hasAny(Connection connection) throws SQLException {
-        return queries.entries().between("SELECT EXISTS (SELECT", ")::int").number(connection) > 0;
+    public boolean hasMoreThan(Connection connection, int entries) throws SQLException {
+        return queries.entries()
+                        .between("SELECT EXISTS (SELECT", " OFFSET " + entries + ")::int")
+                        .number(connection)
+                > 0;
     }
 
     @Override

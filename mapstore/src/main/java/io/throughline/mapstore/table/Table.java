@@ -290,7 +290,8 @@ public interface Table {
 
         long count(Connection connection) throws SQLException;
 
-        boolean hasAny(Connection connection) throws SQLException;
+        /** Stops reading as soon as the answer is known. */
+        boolean hasMoreThan(Connection connection, int entries) throws SQLException;
 
         /** Reads with one query, in any order. */
         void readAll(Connection connection, Selection selection, Predicate<ScannedRow> rows) throws SQLException;

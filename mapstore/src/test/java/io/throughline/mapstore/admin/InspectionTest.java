@@ -226,7 +226,7 @@ class InspectionTest {
                 .filteredOn(finding -> finding.check().equals("connections"))
                 .hasSize(6)
                 .allSatisfy(
-                        finding -> assertThat(finding.text()).contains("may need 48", "room for 18 resilient clients"));
+                        finding -> assertThat(finding.text()).contains("may need 54", "room for 17 resilient clients"));
     }
 
     @Test

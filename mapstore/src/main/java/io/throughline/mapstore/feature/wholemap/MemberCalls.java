@@ -142,19 +142,25 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
         return new Search(limited.getTarget(), partitionService.getPartitionIdSet(keys), false);
     }
 
-    /** The values always come with their keys. Hazelcast would get each one, and so load the whole map into memory. */
+    /**
+     * The values come with their keys. Hazelcast would get each one, and so load the whole map into memory. A map with interceptors needs
+     * those gets.
+     */
     @Override
     public Iterator<Map.Entry<K, V>> iterator(int size, int partition, boolean prefetchValues) {
         if (calls.isForMemory(name)) {
             return super.iterator(size, partition, prefetchValues);
         }
-        return new AbstractMapPartitionIterator<>(this, size, partition, true) {
+        boolean withValues = prefetchValues || !calls.call(name, StoredRows::hasInterceptors);
+        return new AbstractMapPartitionIterator<>(this, size, partition, withValues) {
             @Override
             protected List fetch() {
                 MapEntriesWithCursor page =
                         calls.call(name, rows -> new StoredPages(rows).entries(partition, pointers, size));
                 setIterationPointers(page.getBatch(), page.getIterationPointers());
-                return page.getBatch();
+                return withValues
+                        ? page.getBatch()
+                        : page.getBatch().stream().map(Map.Entry::getKey).toList();
             }
 
             @Override

@@ -1,5 +1,7 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
@@ -20,6 +22,7 @@ import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.PrimaryPosition;
 import io.throughline.mapstore.statement.StandbyLoadStatement;
 import io.throughline.mapstore.table.JsonIndexes;
+import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -30,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs scans on one shard, a few at a time. A scan sees every write that was acknowledged before it began. One that fails because its
- * server is lost begins again, so its result is never a partial one. Thread-safe.
+ * server is lost begins again, so its result is never a partial one.
+ *
+ * <p>Each scan needs a connection, and a scan of a large map also needs a turn. There is one turn fewer than connections, so large maps never
+ * keep a small one waiting. Thread-safe.
  */
 public final class ShardScanner implements AutoCloseable {
 
@@ -41,6 +47,9 @@ public final class ShardScanner implements AutoCloseable {
     }
 
     private static final int AT_ONCE = ConnectionsConfig.FOR_SCANS;
+
+    /** A map with at most this many entries on the shard is small. */
+    static final int SMALL_MAP = 1_000;
 
     /** A healthy standby is a moment behind its primary. The pauses between these looks add up to 60 ms. */
     private static final int LOOKS_AT_STANDBY = 3;
@@ -54,7 +63,15 @@ public final class ShardScanner implements AutoCloseable {
     private final ShardPool primary;
     private final Standbys standbys;
     private final JsonIndexes jsonIndexes = new JsonIndexes();
-    private final Semaphore turns = new Semaphore(AT_ONCE, true);
+    private final Semaphore freeConnections = new Semaphore(AT_ONCE, true);
+    private final Semaphore turns = new Semaphore(AT_ONCE - 1, true);
+
+    /** Many quick queries through an index would otherwise each pay for a look at their map's size. */
+    private final Cache<String, Boolean> largeMaps = Caffeine.newBuilder()
+            .expireAfterWrite(Duration.ofSeconds(1))
+            .executor(Runnable::run)
+            .build();
+
     private HostAndPort host;
 
     ShardScanner(ShardConfig shard, GridConfig config, ShardPrimary search, ShardConnections connections) {
@@ -83,19 +100,52 @@ public final class ShardScanner implements AutoCloseable {
         return shard;
     }
 
-    /** @throws RefusedException if the shard gives no complete answer */
-    public <T> T run(GridMapConfig map, Scan<T> scan) {
-        awaitTurn(map);
+    /**
+     * @param rows tells whether the map is small, which matters only while all turns are taken
+     * @throws RefusedException if the shard gives no complete answer
+     */
+    <T> T runInTurn(GridMapConfig map, Table.Scans rows, Scan<T> scan) {
+        if (turns.hasQueuedThreads() || !turns.tryAcquire()) {
+            if (isSmall(map, rows)) {
+                return run(map, scan);
+            }
+            acquire(turns, map);
+        }
         try {
-            return insist(map, scan);
+            return run(map, scan);
         } finally {
             turns.release();
         }
     }
 
-    private void awaitTurn(GridMapConfig map) {
+    private boolean isSmall(GridMapConfig map, Table.Scans rows) {
+        if (largeMaps.getIfPresent(map.name()) != null) {
+            return false;
+        }
+        boolean large = run(map, connection -> rows.hasMoreThan(connection, SMALL_MAP));
+        if (large) {
+            largeMaps.put(map.name(), true);
+        }
+        return !large;
+    }
+
+    /**
+     * Runs a scan that reads few rows, without a turn.
+     *
+     * @throws RefusedException if the shard gives no complete answer
+     */
+    public <T> T run(GridMapConfig map, Scan<T> scan) {
+        acquire(freeConnections, map);
         try {
-            if (turns.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            return insist(map, scan);
+        } finally {
+            freeConnections.release();
+        }
+    }
+
+    private void acquire(Semaphore permits, GridMapConfig map) {
+        try {
+            if (permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return;
             }
         } catch (InterruptedException e) {
@@ -105,7 +155,8 @@ public final class ShardScanner implements AutoCloseable {
         throw refused(
                 map,
                 ErrorCode.OVERLOADED,
-                "a member runs " + AT_ONCE + " scans on a shard at a time, and others took their turns for "
+                "a member runs " + (AT_ONCE - 1)
+                        + " scans on a shard at a time and one more for small maps, and others took their turns for "
                         + describeTimeout() + ". Make fewer calls on whole maps at once, or add an index for them.",
                 null);
     }

@@ -36,8 +36,19 @@ record StoredPages(StoredRows rows) {
 
     private static final int START = -1;
 
+    /** The iterator will get each key, so their owners load them first. A map with interceptors is left out, because they would see each value twice. */
     MapKeysWithCursor keys(int partition, IterationPointer[] from, int size) {
-        Page page = page(partition, Search.ofAll(false), from, size);
+        if (rows.hasInterceptors()) {
+            return keysOf(page(partition, Search.ofAll(false), from, size));
+        }
+        // Only with the values is the page bounded by their true size, because PostgreSQL may have compressed them.
+        MapKeysWithCursor keys =
+                keysOf(page(partition, Search.ofAll(true), from, ReadAhead.pageSize(size, key(from) == null)));
+        ReadAhead.load(rows.context().getNodeEngine(), rows.table().map(), keys.getBatch());
+        return keys;
+    }
+
+    private static MapKeysWithCursor keysOf(Page page) {
         return new MapKeysWithCursor(
                 page.entries().stream().map(QueryableEntry::getKeyData).toList(), pointers(page.last()));
     }

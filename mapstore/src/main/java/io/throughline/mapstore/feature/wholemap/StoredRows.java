@@ -105,14 +105,22 @@ final class StoredRows {
                 : predicate;
     }
 
+    boolean hasInterceptors() {
+        return !context.getMapContainer(table.map())
+                .getInterceptorRegistry()
+                .getInterceptors()
+                .isEmpty();
+    }
+
     long count() {
-        return onShards(null, shard -> shard.run(table.config(), scans::count)).stream()
+        return onShards(null, shard -> shard.runInTurn(table.config(), scans, scans::count)).stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
     boolean hasAny() {
-        return onShards(null, shard -> shard.run(table.config(), scans::hasAny)).contains(true);
+        return onShards(null, shard -> shard.run(table.config(), connection -> scans.hasMoreThan(connection, 0)))
+                .contains(true);
     }
 
     /** Reads each shard once, and returns a sink for each. */
@@ -120,7 +128,7 @@ final class StoredRows {
         AtomicBoolean stop = new AtomicBoolean();
         return onShards(search.partitions(), shard -> {
             try {
-                return shard.run(table.config(), connection -> {
+                return shard.runInTurn(table.config(), scans, connection -> {
                     S sink = sinks.get();
                     ScanPacer pacer =
                             new ScanPacer(context.getNodeEngine().getOperationService()::getExecutedOperationCount);
@@ -149,7 +157,7 @@ final class StoredRows {
     /** Returns at most {@code size} entries. A page is empty only if it is the last one. */
     Page page(ShardScanner shard, Search search, @Nullable Key after, int size) {
         int expected = search.predicate() instanceof TruePredicate ? size : Math.max(size, FEWEST_ROWS_TO_FILTER);
-        return shard.run(table.config(), connection -> {
+        return shard.runInTurn(table.config(), scans, connection -> {
             PageFiller page = new PageFiller(shard, search, size);
             scans.readInOrder(connection, selection(search, shard), after, page::take, expected);
             return new Page(page.entries, page.last);

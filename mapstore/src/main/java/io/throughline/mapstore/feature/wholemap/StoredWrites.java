@@ -141,13 +141,7 @@ final class StoredWrites {
 
     /** The predicate is meant for what {@code interceptGet} makes of a row, which only the owner sees. */
     private Search ofRows(Search search) {
-        return rows.context()
-                        .getMapContainer(map)
-                        .getInterceptorRegistry()
-                        .getInterceptors()
-                        .isEmpty()
-                ? search
-                : new Search(Predicates.alwaysTrue(), search.partitions(), false);
+        return rows.hasInterceptors() ? new Search(Predicates.alwaysTrue(), search.partitions(), false) : search;
     }
 
     private CompletableFuture<MapEntries> send(

@@ -10,8 +10,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.aggregation.Aggregators;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.listener.EntryRemovedListener;
 import com.hazelcast.map.listener.MapClearedListener;
 import com.hazelcast.nio.ObjectDataInput;
@@ -22,22 +24,29 @@ import com.hazelcast.query.PagingPredicate;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.transaction.TransactionalMap;
+import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.heap.HeapLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -360,5 +369,129 @@ class StoredCallsTest {
 
         assertThatThrownBy(map::values).hasMessageContainingAll("[REFUSED ANSWER_TOO_LARGE]", "iterator", "export");
         assertThat(map.<Long>aggregate(Aggregators.count())).isEqualTo(2 * rows);
+    }
+
+    @Test
+    void queries_of_a_large_map_do_not_keep_a_small_map_waiting() throws InterruptedException {
+        IMap<Integer, Integer> large = grid.member(1).getMap("numbers-large");
+        large.putAll(tenfold(0, 3 * ShardScanner.SMALL_MAP));
+        IMap<Integer, Integer> small = numbers(Caller.MEMBER);
+        CountDownLatch allTurnsTaken =
+                new CountDownLatch(3 * grid.database().hosts().size());
+        CompletableFuture<Boolean> verdict = new CompletableFuture<>();
+        Predicate<Integer, Integer> held = entry -> {
+            allTurnsTaken.countDown();
+            return verdict.join();
+        };
+        List<CompletableFuture<Set<Integer>>> queries = Stream.generate(
+                        () -> CompletableFuture.supplyAsync(() -> large.keySet(held), task -> new Thread(task).start()))
+                .limit(5)
+                .toList();
+        try {
+            assertThat(allTurnsTaken.await(1, TimeUnit.MINUTES)).isTrue();
+
+            assertThat(small.size()).isEqualTo(ENTRIES);
+            assertThat(small.values()).hasSize(ENTRIES);
+            assertThat(copy(small)).hasSize(ENTRIES);
+            assertThat(large.isEmpty()).isFalse();
+        } finally {
+            verdict.complete(true);
+        }
+        assertThat(queries).allSatisfy(query -> assertThat(query.join()).hasSize(3 * ShardScanner.SMALL_MAP));
+    }
+
+    private double misses() {
+        return grid.meters().get("throughline.gets").tag("from", "shard").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_iterator_does_not_load_each_value_on_its_own(Caller caller) {
+        IMap<Integer, Integer> map = numbers(caller);
+        map.putAll(tenfold(0, 600));
+        map.evictAll();
+        double before = misses();
+
+        assertThat(copy(map)).isEqualTo(tenfold(0, 600));
+
+        // If the machine stalls for seconds, the rest of one page expires.
+        assertThat(misses() - before).isLessThan(300);
+    }
+
+    @Test
+    void a_clients_iterator_loads_one_page_ahead_and_still_sees_later_writes() {
+        IMap<Integer, Integer> map = numbers(Caller.CLIENT);
+        Iterator<Map.Entry<Integer, Integer>> entries = map.iterator(10);
+
+        assertThat(entries.hasNext()).isTrue();
+        assertThat(inMemory(map)).isLessThanOrEqualTo(10);
+        map.executeOnEntries(new AddOne());
+
+        assertThat(copy(() -> entries))
+                .hasSize(ENTRIES)
+                .allSatisfy((key, value) -> assertThat(value).isEqualTo(10 * key + 1));
+    }
+
+    @Test
+    void what_is_loaded_ahead_is_bounded_by_its_size_before_compression() {
+        int megabyte = 1_000_000;
+        IMap<String, HazelcastJsonValue> map = client.getMap("documents");
+        IntStream.range(0, 30)
+                .forEach(key -> map.set("k" + key, new HazelcastJsonValue('"' + "x".repeat(megabyte) + '"')));
+        map.evictAll();
+
+        assertThat(map.iterator().hasNext()).isTrue();
+
+        assertThat(inMemory(map))
+                .isLessThanOrEqualTo(HeapLimits.ofThisJvm(megabyte).query() / megabyte + 1);
+    }
+
+    /** Answers each get with its number. */
+    public static final class NumberGets implements MapInterceptor, DataSerializable {
+        private static final long serialVersionUID = 1;
+        private static final AtomicInteger GETS = new AtomicInteger();
+
+        @Override
+        public Object interceptGet(Object value) {
+            return GETS.getAndIncrement();
+        }
+
+        @Override
+        public void afterGet(Object value) {}
+
+        @Override
+        public Object interceptPut(Object before, Object value) {
+            return value;
+        }
+
+        @Override
+        public void afterPut(Object value) {}
+
+        @Override
+        public Object interceptRemove(Object value) {
+            return value;
+        }
+
+        @Override
+        public void afterRemove(Object value) {}
+
+        @Override
+        public void writeData(ObjectDataOutput out) {}
+
+        @Override
+        public void readData(ObjectDataInput in) {}
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_iterator_passes_each_value_through_an_interceptor_once(Caller caller) {
+        IMap<Integer, Integer> map = numbers(caller);
+        map.addInterceptor(new NumberGets());
+        NumberGets.GETS.set(0);
+
+        assertThat(copy(map).values())
+                .containsExactlyInAnyOrderElementsOf(tenfold(0, ENTRIES).keySet());
     }
 }
