@@ -5,6 +5,7 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.map.impl.tx.TransactionalMapProxy;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalObject;
 import com.hazelcast.transaction.impl.Transaction;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
@@ -48,6 +49,23 @@ public final class TransactionMap extends TransactionalMapProxy {
                 hazelcasts.rollbackTransaction(transaction);
             }
         });
+    }
+
+    @Override
+    public Object get(Object key, boolean skipNearCache) {
+        return wouldWaitForItself(key) ? getForUpdate(key) : super.get(key, skipNearCache);
+    }
+
+    @Override
+    public boolean containsKey(Object key, boolean skipNearCache) {
+        return wouldWaitForItself(key) ? getForUpdate(key) != null : super.containsKey(key, skipNearCache);
+    }
+
+    /** The lock of a one-phase transaction blocks the reads of others. Hazelcast locks in the client's name, but reads in the member's. */
+    private boolean wouldWaitForItself(Object key) {
+        return tx.isOriginatedFromClient()
+                && tx.getTransactionType() == TransactionType.ONE_PHASE
+                && valueMap.containsKey(mapServiceContext.toData(key, partitionStrategy));
     }
 
     @Override

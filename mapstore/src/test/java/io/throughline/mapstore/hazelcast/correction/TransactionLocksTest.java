@@ -14,6 +14,7 @@ import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.transaction.TransactionContext;
+import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionalMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -80,6 +81,20 @@ class TransactionLocksTest {
 
         assertThat(transaction.get(30, SECONDS)).isEqualTo("1");
         assertThat(replace.get(30, SECONDS)).isFalse();
+    }
+
+    @Test
+    void a_one_phase_transaction_of_a_client_reads_a_key_without_waiting_for_its_own_lock() {
+        TransactionContext transaction = client.newTransactionContext(
+                new TransactionOptions().setTransactionType(TransactionOptions.TransactionType.ONE_PHASE));
+        transaction.beginTransaction();
+        TransactionalMap<String, String> map = transaction.getMap("kv");
+
+        assertThat(map.replace(key, "other", "1")).isFalse();
+        assertThat(map.get(key)).isEqualTo("0");
+        assertThat(map.containsKey(key)).isTrue();
+        assertThat(kv.isLocked(key)).isTrue();
+        transaction.commitTransaction();
     }
 
     @Test
