@@ -62,7 +62,7 @@ final class Corrections {
             return copying(state, end -> List.of(end.getKey()), step -> step);
         }
         if (operation instanceof PutAllOperation) {
-            return copying(state, Corrections::keysOfEntries, step -> step);
+            return copying(state, Corrections::keysOfEntries, OverwrittenValues.of(state));
         }
         if (operation instanceof PutIfAbsentOperation
                 || operation instanceof ReplaceIfSameOperation

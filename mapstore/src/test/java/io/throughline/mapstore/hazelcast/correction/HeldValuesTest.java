@@ -10,6 +10,7 @@ import com.hazelcast.config.MaxSizePolicy;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.listener.EntryUpdatedListener;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -18,6 +19,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** executeOnKeys never hands a processor null for a key that has a row. */
+/** executeOnKeys never hands a processor null for a key that has a row, and neither does putAll a listener. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HeldValuesTest {
@@ -84,6 +86,27 @@ class HeldValuesTest {
 
         assertThat(results.get(30, SECONDS)).isEqualTo(Map.of(warm, "warm!", cold, "cold!"));
         assertThat(kv.get(warm)).isEqualTo("warm!");
+    }
+
+    @Test
+    void an_entry_expires_while_a_put_all_overwrites_it() throws Exception {
+        String key = Partitions.newKey(member);
+        kv.set(key, "old", 1, HOURS);
+        CompletableFuture<String> heard = new CompletableFuture<>();
+        kv.addEntryListener(
+                (EntryUpdatedListener<String, String>) event -> heard.complete(event.getOldValue()), key, true);
+        Future<Void> written;
+        try (Connection sql = grid.database().connect(SHARD);
+                Statement statement = sql.createStatement()) {
+            sql.setAutoCommit(false);
+            statement.execute("LOCK TABLE kv.entries");
+            written = kv.putAllAsync(Map.of(key, "new")).toCompletableFuture();
+            Partitions.awaitOperations(member, key, 1);
+            Partitions.expire(member, key);
+        }
+
+        written.get(30, SECONDS);
+        assertThat(heard.get(30, SECONDS)).isEqualTo("old");
     }
 
     @Test
