@@ -146,8 +146,7 @@ final class MapSettings {
     /**
      * By default, the owner and each backup parse every JSON value and keep a tree of its fields, to speed up queries in memory. That tree
      * can be larger than the value, and no limit of the heap counts it ({@code JsonMetadataMutationObserver}), so kept entries must not have
-     * it. Other maps keep it if their queries read memory. Without it, such a query takes a whole number beyond 64 bits for null, instead of
-     * failing ({@code AbstractJsonGetter}).
+     * it. Other maps keep it if their queries read memory.
      */
     static void skipJsonMetadata(MapConfig map, GridMapConfig stored) {
         if (stored.keepsEntries() || stored.wholeMapCalls() != WholeMapCalls.MEMORY) {

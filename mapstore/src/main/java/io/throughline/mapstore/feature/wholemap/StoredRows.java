@@ -3,7 +3,6 @@ package io.throughline.mapstore.feature.wholemap;
 import com.hazelcast.internal.namespace.impl.NodeEngineThreadLocalContext;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
-import com.hazelcast.map.impl.LazyMapEntry;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
@@ -15,6 +14,7 @@ import com.hazelcast.query.impl.predicates.VisitablePredicate;
 import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.correction.LargeIntegers;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.ScannedRow;
@@ -220,7 +220,7 @@ final class StoredRows {
         Object value = column == null
                 ? null
                 : data(new RowAddress(table, row.key(), partitionOf(row), shard.shard()).value(column));
-        return new LazyMapEntry(data(row.key().toObject()), value, serialization, extractors);
+        return new LargeIntegers.CheckedEntry(data(row.key().toObject()), value, serialization, extractors);
     }
 
     private Data data(Object object) {

@@ -16,6 +16,7 @@ import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.record.RecordFactory;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import com.hazelcast.map.impl.recordstore.JsonMetadataStore;
 import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.spi.impl.operationservice.OperationService;
@@ -196,6 +197,12 @@ public class GridRecordStore extends DefaultRecordStore {
 
     boolean hasInterceptors() {
         return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty();
+    }
+
+    @Override
+    public JsonMetadataStore getOrCreateMetadataStore() {
+        JsonMetadataStore kept = super.getOrCreateMetadataStore();
+        return kept == JsonMetadataStore.NULL ? LargeIntegers.metadataOnDemand(this) : kept;
     }
 
     boolean isInPartition(Data key) {

@@ -1,13 +1,16 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import static java.util.concurrent.TimeUnit.HOURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.aggregation.Aggregators;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
+import com.hazelcast.query.QueryException;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.RandomJson;
@@ -33,6 +36,9 @@ class JsonQueryTest {
             .filter(number -> number.matches(".*\\..*|-?\\d{1,18}"))
             .toList();
 
+    private static final HazelcastJsonValue LARGE = new HazelcastJsonValue(
+            "{\"id\": 18446744073709551615, \"list\": [9223372036854775807, -9223372036854775809]}");
+
     private static final Set<Object> SEEN = ConcurrentHashMap.newKeySet();
 
     private static EmbeddedGrid grid;
@@ -45,7 +51,8 @@ class JsonQueryTest {
         grid = EmbeddedGrid.start(
                 database,
                 1,
-                yaml -> "whole-map-calls: stored\npartitions: 7\n" + yaml + "  unindexed: {value-format: json}\n");
+                yaml -> "whole-map-calls: stored\npartitions: 7\n" + yaml
+                        + "  unindexed: {value-format: json}\n  large: {key-format: any, value-format: json}\n");
         for (String shard : database.hosts().keySet()) {
             RandomJson.INDEXES.forEach(index -> database.execute(shard, "CREATE INDEX ON documents.entries " + index));
         }
@@ -107,6 +114,36 @@ class JsonQueryTest {
         map.set("twice", new HazelcastJsonValue("{\"text\": \"a\", \"text\": \"b\"}"));
 
         assertThat(map.keySet(Predicates.equal("text", "a"))).containsExactlyInAnyOrder("nul", "twice");
+    }
+
+    @Test
+    void a_search_of_the_rows_fails_if_it_reads_an_integer_beyond_64_bits() {
+        IMap<Object, HazelcastJsonValue> map = client.getMap("large");
+        map.set(LARGE, LARGE);
+
+        for (String attribute : List.of("id", "list[1]", "list[any]", "__key.id")) {
+            String message = "'" + attribute + "' of a JSON document is an integer beyond 64 bits";
+            assertThatThrownBy(() -> map.keySet(Predicates.greaterThan(attribute, 0)))
+                    .hasMessageContaining(message);
+            assertThatThrownBy(() -> map.aggregate(Aggregators.longMax(attribute)))
+                    .hasMessageContaining(message);
+            assertThatThrownBy(() -> map.removeAll(Predicates.equal(attribute, null)))
+                    .hasMessageContaining(message);
+        }
+        assertThat(map.keySet(Predicates.equal("list[0]", Long.MAX_VALUE))).containsExactly(LARGE);
+        assertThat(map.keySet(Predicates.equal("absent", null))).containsExactly(LARGE);
+    }
+
+    @Test
+    void a_search_of_memory_fails_if_it_reads_an_integer_beyond_64_bits() {
+        IMap<Object, HazelcastJsonValue> map = grid.member(0).getMap("large");
+        map.set(LARGE, LARGE, 1, HOURS);
+
+        for (String attribute : List.of("id", "list[1]", "__key.id")) {
+            assertThatThrownBy(() -> map.localKeySet(Predicates.equal(attribute, null)))
+                    .isInstanceOf(QueryException.class);
+        }
+        assertThat(map.localKeySet(Predicates.equal("list[0]", Long.MAX_VALUE))).containsExactly(LARGE);
     }
 
     @Test
