@@ -88,7 +88,7 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
             case OVERTAKEN -> Said.OVERTAKEN;
             case CHANGED -> Said.TRY_AGAIN;
             case FORGOTTEN -> Said.FORGOTTEN;
-            case CONDITION_FAILED, AHEAD, NOT_REPLICATED, ALTERED ->
+            case CONDITION_FAILED, AHEAD, NOT_REPLICATED, LEFT_TO_MEMBERS, ALTERED ->
                 throw new IllegalStateException("the model has no " + verdict);
         };
     }
