@@ -95,6 +95,58 @@ class ConfigFolderTest {
     }
 
     @Test
+    void a_file_that_lacks_a_shard_is_refused_by_each_command_that_reads_the_shards() throws IOException {
+        edit("throughline.yaml", "(?m)^  shard-2:.*", "");
+
+        assertRefused("names the shards [shard-1, shard-2]");
+    }
+
+    @Test
+    void a_file_with_swapped_shards_is_refused_too() throws IOException {
+        edit("throughline.yaml", "(?s)  shard-1:(.*)  shard-2:", "  shard-2:$1  shard-1:");
+
+        assertRefused("its hosts lead to the database of shard");
+    }
+
+    private void assertRefused(String reason) throws IOException {
+        Path file = Files.writeString(remote.folder().resolve("earlier.csv"), "key,value\n");
+        for (String command : List.of(
+                "export kv --restart " + file,
+                "export --list",
+                "import kv " + file,
+                "audit",
+                "audit --map kv",
+                "where a")) {
+            assertThat(remote.grid(command.split(" ")).expect(ExitCode.FAILED).err())
+                    .as(command)
+                    .contains(reason);
+        }
+        assertThat(file).hasContent("key,value\n");
+        assertThat(remote.grid("status").expect(ExitCode.NO).out()).contains(reason);
+    }
+
+    @Test
+    void an_export_that_began_without_a_shard_is_not_resumed() throws IOException {
+        Path file = Files.createFile(remote.folder().resolve("short.ndjson"));
+        Files.writeString(Path.of(file + ".checkpoint"), """
+                {"map":"kv","format":"NDJSON","bytes":0,"entries":0,"ranges":[{"shard":"shard-1"}]}""");
+
+        assertThat(remote.grid("export", "kv", file.toString())
+                        .expect(ExitCode.BAD_INPUT)
+                        .err())
+                .contains("lacks shard-2", "--restart");
+    }
+
+    @Test
+    void a_map_that_the_file_lacks_is_named() throws IOException {
+        assertThat(remote.grid("export", "--list").err()).isEmpty();
+        edit("throughline.yaml", "(?m)^  blobs:.*(\\n    .*)*", "");
+
+        assertThat(remote.grid("export", "--list").expect(ExitCode.DONE).err())
+                .contains("does not declare them: blobs");
+    }
+
+    @Test
     void either_option_takes_either_kind_of_folder_but_not_both_at_once() {
         String config = remote.folder().toString();
         InProcess.grid("put", "kv", "either", "1", "--dir", config).expect(ExitCode.DONE);

@@ -164,6 +164,7 @@ class ExistingPostgresTest {
                 .contains("./grid get customers 1", ".get(1L)", "default_int_type=IntType.LONG");
         theCommandsKnowTheTable();
         aViolationIsABadLine();
+        aTransferWarnsOfAnInterceptor();
         grid("put", "carts", "a", "kept").expect(ExitCode.DONE);
         grid("put", "kv", "a", "kept").expect(ExitCode.DONE);
         assertThat(server.one("shop", "SELECT value FROM carts.entries")).isEqualTo("kept");
@@ -192,6 +193,15 @@ class ExistingPostgresTest {
         server.one("shop", "WITH gone AS (DELETE FROM customers RETURNING id) SELECT count(*) FROM gone");
         grid("import", "customers", export.toString()).expect(ExitCode.DONE);
         assertThat(server.one("shop", rows)).isEqualTo(exported);
+    }
+
+    private void aTransferWarnsOfAnInterceptor() {
+        String file = home.resolve("carts.csv").toString();
+        server.execute("shop", "INSERT INTO throughline.intercepted_map VALUES ('carts')");
+        for (String command : List.of("export", "import")) {
+            assertThat(grid(command, "carts", file).expect(ExitCode.DONE).err()).contains("has an interceptor");
+        }
+        server.execute("shop", "DELETE FROM throughline.intercepted_map");
     }
 
     private void aViolationIsABadLine() throws IOException {

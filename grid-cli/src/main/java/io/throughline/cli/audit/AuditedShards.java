@@ -26,11 +26,12 @@ final class AuditedShards implements AutoCloseable {
     /** @throws CommandFailed if no shard tells whose the partitions are */
     AuditedShards(RunningGrid grid, String map, Duration patience) {
         GridConfig config = grid.config();
+        NodeConnections connections = NodeConnections.of(config);
         for (ShardConfig shard : config.shardsOf(grid.map(map))) {
             nodes.put(
                     shard.name(),
                     new ShardNodes(
-                            NodeConnections.of(config),
+                            connections,
                             shard,
                             host -> grid.source().node(shard.name(), host).name(),
                             patience));

@@ -13,6 +13,7 @@ import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.audit.Audit;
 import io.throughline.cli.audit.AuditResult;
 import io.throughline.cli.shards.ExistingMaps;
+import io.throughline.cli.shards.ShardWarnings;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.admin.Inspection;
@@ -98,6 +99,9 @@ final class AuditCommand implements Callable<Integer> {
         RunningGrid running = grid.running();
         List<GridMapConfig> named = maps.stream().distinct().map(running::map).toList();
         Set<Integer> wanted = PartitionList.parse(partitions, running.config().partitions());
+        if (named.isEmpty()) {
+            ShardWarnings.ofUndeclaredTables(running.config()).ifPresent(Screen.of(spec.commandLine())::sayRaw);
+        }
         Path hazelcastYaml = running.source().configFolder().resolve("hazelcast.yaml");
         Config hazelcast = asMembersHaveIt(hazelcastYaml, running.config());
         Duration patience = Duration.ofSeconds(Math.max(0, wait));

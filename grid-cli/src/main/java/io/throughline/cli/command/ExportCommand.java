@@ -6,6 +6,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.RunningGridOption;
+import io.throughline.cli.shards.ShardWarnings;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
@@ -101,7 +102,9 @@ final class ExportCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Give either MAP and FILE, or --list to see the maps.");
         }
         if (list) {
-            MapList.print(grid.running(), screen, json);
+            RunningGrid running = grid.running();
+            ShardWarnings.ofUndeclaredTables(running.config()).ifPresent(screen::sayRaw);
+            MapList.print(running, screen, json);
             return ExitCode.DONE.status();
         }
         FileFormat wanted = Transfers.format(format, file, spec);
@@ -109,6 +112,7 @@ final class ExportCommand implements Callable<Integer> {
             throw new CommandFailed(ExitCode.USAGE, "--ranges must be 1 or more.");
         }
         RunningGrid running = grid.running();
+        ShardWarnings.ofInterceptors(running.config(), running.map(map)).ifPresent(screen::sayRaw);
         ExportJob job = new ExportJob(
                 file,
                 running.config(),

@@ -2,6 +2,7 @@ package io.throughline.cli.command;
 
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.ColumnOptions;
 import io.throughline.cli.transfer.ColumnOptions.ColumnType;
 import io.throughline.cli.transfer.Spellings;
@@ -65,7 +66,11 @@ final class ImportColumnsOptions {
     }
 
     /** @param keyColumn may be null only if there is a table */
-    ColumnOptions read(@Nullable UserTableConfig table, @Nullable String keyColumn, @Nullable ZoneId zone) {
+    ColumnOptions read(
+            @Nullable UserTableConfig table,
+            Map<String, SqlType> sqlTypes,
+            @Nullable String keyColumn,
+            @Nullable ZoneId zone) {
         Spellings spellings = new Spellings(decimalMark, dateOrder, zone);
         Map<String, String> leftOut = new LinkedHashMap<>();
         ignored.forEach(column -> leftOut.put(column, "named by --ignore-column"));
@@ -78,7 +83,7 @@ final class ImportColumnsOptions {
             }
             boolean always = allColumns || !types.isEmpty() || !ignored.isEmpty();
             return new ColumnOptions(
-                    null, List.of(Objects.requireNonNull(keyColumn)), always, types, leftOut, spellings);
+                    null, sqlTypes, List.of(Objects.requireNonNull(keyColumn)), always, types, leftOut, spellings);
         }
         TableShape shape = table.knownShape();
         if (!types.isEmpty()) {
@@ -90,6 +95,6 @@ final class ImportColumnsOptions {
                 .forEach(column -> leftOut.put(column, "the map has omit: true for it"));
         List<String> keyNames =
                 keyColumn == null ? List.of(shape.key().name(), shape.key().field()) : List.of(keyColumn);
-        return new ColumnOptions(shape, keyNames, allColumns, types, leftOut, spellings);
+        return new ColumnOptions(shape, sqlTypes, keyNames, allColumns, types, leftOut, spellings);
     }
 }

@@ -8,6 +8,8 @@ import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.shards.ShardExpiry;
+import io.throughline.cli.shards.ShardWarnings;
+import io.throughline.cli.shards.TypeCatalog;
 import io.throughline.cli.sizing.TimeSpan;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
@@ -19,6 +21,7 @@ import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.ImportFile;
 import io.throughline.cli.transfer.ImportJob;
 import io.throughline.cli.transfer.LineLimit;
+import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.UserTableConfig;
@@ -208,13 +211,16 @@ final class ImportCommand implements Callable<Integer> {
         }
         RunningGrid running = grid.running();
         GridMapConfig target = running.map(map);
+        ShardWarnings.ofInterceptors(running.config(), target).ifPresent(screen::sayRaw);
         Table table = Table.of(target);
         LineLimit limit =
                 LineLimit.of(target.maxValueBytes(), Runtime.getRuntime().maxMemory());
         ExpiryDecoder expiry = expiry(running, table, wanted, screen);
         EntryDecoder decoder = decoder(table, expiry);
-        CsvOptions csv =
-                csv(target, wanted != FileFormat.NDJSON && decoder.fileValues().isJson());
+        CsvOptions csv = csv(
+                running.config(),
+                target,
+                wanted != FileFormat.NDJSON && decoder.fileValues().isJson());
         HazelcastInstance client = running.connect();
         try {
             ImportJob job = new ImportJob(
@@ -238,7 +244,7 @@ final class ImportCommand implements Callable<Integer> {
         return ExitCode.DONE.status();
     }
 
-    private CsvOptions csv(GridMapConfig target, boolean isCsvOfJson) {
+    private CsvOptions csv(GridConfig config, GridMapConfig target, boolean isCsvOfJson) {
         UserTableConfig table = target.userTable();
         boolean mayHaveColumns = isCsvOfJson && valueColumn == null && (table != null || keyColumn != null);
         if (!mayHaveColumns) {
@@ -256,7 +262,9 @@ final class ImportCommand implements Callable<Integer> {
                 escapes,
                 skipNull,
                 expiryColumn(target, key, value),
-                mayHaveColumns ? columns.read(table, keyColumn, timeZone) : null);
+                mayHaveColumns
+                        ? columns.read(table, TypeCatalog.columnsOf(config, target), keyColumn, timeZone)
+                        : null);
     }
 
     private @Nullable ExpiryColumn expiryColumn(GridMapConfig target, String key, String value) {

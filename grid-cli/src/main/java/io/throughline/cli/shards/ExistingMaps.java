@@ -42,9 +42,10 @@ public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread)
         }
         Set<String> names = ConcurrentHashMap.newKeySet();
         Map<String, String> unread = new ConcurrentHashMap<>();
+        NodeConnections connections = NodeConnections.of(config);
         config.shards().parallelStream().forEach(shard -> {
             try {
-                read(config, shard, patience, names);
+                read(connections, shard, patience, names);
             } catch (SQLException e) {
                 unread.put(
                         shard.name(),
@@ -54,10 +55,10 @@ public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread)
         return new ExistingMaps(config.maps(), new TreeMap<>(unread)).and(names, config);
     }
 
-    private static void read(GridConfig config, ShardConfig shard, Duration patience, Set<String> names)
+    private static void read(NodeConnections connections, ShardConfig shard, Duration patience, Set<String> names)
             throws SQLException {
-        try (Connection primary = NodeConnections.of(config).primary(shard, ANSWER_SECONDS, patience)) {
-            for (GridMapConfig pattern : config.patterns().declarations()) {
+        try (Connection primary = connections.primary(shard, ANSWER_SECONDS, patience)) {
+            for (GridMapConfig pattern : connections.config().patterns().declarations()) {
                 names.addAll(new SharedTable(pattern.schema()).maps(primary));
             }
         }

@@ -2,6 +2,7 @@ package io.throughline.cli.shards;
 
 import io.throughline.mapstore.admin.Poolers;
 import io.throughline.mapstore.admin.Primaries;
+import io.throughline.mapstore.admin.ShardRecords;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.DatabaseConfig;
 import io.throughline.mapstore.config.GridConfig;
@@ -13,28 +14,35 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Connections that only read, with the role that the members have. Stateless. */
-public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits) {
+/**
+ * Connections that only read, with the role that the members have. Each is checked against the server's own record of the grid, so no
+ * command reads a part of the shards, or another grid's, because its throughline.yaml is wrong. Thread-safe.
+ */
+public record NodeConnections(GridConfig config, ShardRecords records) {
 
     private static final int CONNECT_SECONDS = 2;
     private static final long PAUSE_NANOS = 250_000_000L;
 
     public static NodeConnections of(GridConfig config) {
-        return new NodeConnections(config.database(), config.connections());
+        return new NodeConnections(config, new ShardRecords(config));
     }
 
-    /** To one node, whatever it is to its shard. */
+    /** To one node, whatever it is to its shard. It may lack a record, as in a grid that is being made. */
     public Connection node(HostAndPort host, int answerSeconds) throws SQLException {
-        return seeingAllRows(source(host, answerSeconds).getConnection());
+        List<ShardConfig> shards = config.shards().stream()
+                .filter(shard -> shard.hosts().contains(host))
+                .toList();
+        return prepared(source(host, answerSeconds).getConnection(), shards, false);
     }
 
     /** To whichever host is primary now. */
     public Connection primary(ShardConfig shard, int answerSeconds) throws SQLException {
-        return seeingAllRows(Primaries.connect(shard, host -> source(host, answerSeconds)));
+        return prepared(Primaries.connect(shard, host -> source(host, answerSeconds)), List.of(shard), true);
     }
 
     /** Waits for a primary while a shard has none, as in a failover. */
@@ -55,9 +63,13 @@ public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits)
     }
 
     /** With row_security off, a policy that would hide rows raises an error instead, so no export is short without a word. */
-    private static Connection seeingAllRows(Connection connection) throws SQLException {
+    private Connection prepared(Connection connection, List<ShardConfig> shards, boolean needsRecord)
+            throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET row_security = off; " + SessionSettings.OF_DOCUMENTS);
+            for (ShardConfig shard : shards) {
+                records.check(shard.name(), connection, needsRecord);
+            }
             return connection;
         } catch (SQLException e) {
             connection.close();
@@ -66,6 +78,8 @@ public record NodeConnections(DatabaseConfig database, ConnectionsConfig limits)
     }
 
     private DataSource source(HostAndPort host, int answerSeconds) {
+        DatabaseConfig database = config.database();
+        ConnectionsConfig limits = config.connections();
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setServerNames(new String[] {host.hostInUrl()});
         source.setPortNumbers(new int[] {host.port()});

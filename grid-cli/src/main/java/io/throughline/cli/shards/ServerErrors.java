@@ -2,6 +2,7 @@ package io.throughline.cli.shards;
 
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.admin.Poolers;
+import io.throughline.mapstore.admin.ShardRecords;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
@@ -20,10 +21,10 @@ public final class ServerErrors {
         return !state.isEmpty() && !state.startsWith("08") && !state.startsWith("57P");
     }
 
-    /** Whether trying again is useless until somebody changes a password, pg_hba.conf, a right, the name of the database or a pooler. */
+    /** Whether trying again is useless until somebody changes a password, pg_hba.conf, a right, throughline.yaml or a pooler. */
     public static boolean isLasting(SQLException failure) {
         return state(failure).startsWith("28")
-                || Set.of("3D000", "42501").contains(state(failure))
+                || Set.of("3D000", "42501", ShardRecords.WRONG_FILE).contains(state(failure))
                 || Poolers.isRefusal(failure);
     }
 

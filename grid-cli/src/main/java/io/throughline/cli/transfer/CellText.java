@@ -2,6 +2,8 @@ package io.throughline.cli.transfer;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.hazelcast.core.HazelcastJsonValue;
+import io.throughline.cli.shards.SqlType;
+import io.throughline.cli.shards.SqlType.ArrayOf;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.config.ValueFormat;
@@ -10,7 +12,6 @@ import io.throughline.mapstore.row.ValueType;
 import java.time.DateTimeException;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Turns a CSV cell into the JSON that the members take for a column of its type. */
@@ -32,21 +33,18 @@ record CellText(NumberText numbers, TimeText times) {
     private static final Set<Kind> CHECKED_BY_MEMBERS =
             Set.of(Kind.DATE, Kind.TIME, Kind.TIMESTAMP, Kind.TIMESTAMPTZ, Kind.BYTEA);
 
-    private static final Pattern NOT_FINITE = Pattern.compile("(?i)nan|[-+]?inf(inity)?");
     private static final Pattern HEX = Pattern.compile("\\\\x\\p{XDigit}*+");
-    private static final Pattern WITH_BOUNDS = Pattern.compile("\\[[-\\d:\\[\\]]++=\\{");
-
-    /** Of the elements of those kinds, only bytes have an escape, and none has a quote. */
-    private static final Pattern ELEMENT = Pattern.compile("\"([^\"]*+)\"|[^{},\"\\s][^{},\"]*+");
 
     /** @throws IllegalArgumentException if the cell does not fit the column, or could mean two values */
-    String json(Column column, CsvField cell) {
+    String json(Column column, SqlType type, CsvField cell) {
         String text = cell.text();
         if (text.isEmpty() && !cell.quoted()) {
             return NULL;
         }
         try {
-            return column.array() ? array(column.kind(), Spaces.strip(text)) : scalar(column.kind(), text);
+            return column.array() && type instanceof ArrayOf array
+                    ? array(column.kind(), array, Spaces.strip(text))
+                    : scalar(column.kind(), type, text);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IllegalArgumentException(
                     "the column '" + Excerpt.of(column.name()) + "' has '" + Excerpt.of(text) + "': " + e.getMessage(),
@@ -54,52 +52,54 @@ record CellText(NumberText numbers, TimeText times) {
         }
     }
 
-    private String scalar(Kind kind, String cell) {
+    private SqlText values() {
+        return new SqlText(numbers, times);
+    }
+
+    private String scalar(Kind kind, SqlType type, String cell) {
         String text = Spaces.strip(cell);
-        if (kind != Kind.TEXT && kind != Kind.OTHER && NULLS.contains(text)) {
+        boolean mayBeAnyText = kind == Kind.TEXT || (kind == Kind.OTHER && !type.isLocalized());
+        if (!mayBeAnyText && NULLS.contains(text)) {
             return NULL;
         }
         return switch (kind) {
-            case TEXT, OTHER -> quoted(cell);
+            case TEXT, OTHER, DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> quoted(values().rewrite(type, cell));
             case UUID -> quoted(text);
             case BOOLEAN -> truth(text.toLowerCase(Locale.ROOT));
             case SMALLINT, INTEGER, BIGINT -> numbers.wholeNumber(text);
-            case REAL, DOUBLE, NUMERIC -> NOT_FINITE.matcher(text).matches() ? quoted(text) : numbers.number(text);
-            case BYTEA -> bytes(text);
+            case REAL, DOUBLE, NUMERIC ->
+                SqlText.NOT_FINITE.matcher(text).matches() ? quoted(text) : values().rewrite(type, text);
+            case BYTEA -> quoted(bytes(text));
             case JSON -> checked(text);
-            case DATE -> quoted(times.date(text));
-            case TIME -> quoted(times.timeOfDay(text));
-            case TIMESTAMP -> quoted(times.localTimestamp(text));
-            case TIMESTAMPTZ -> quoted(times.timestamp(text));
         };
     }
 
-    private String array(Kind kind, String text) {
+    private String array(Kind kind, ArrayOf type, String text) {
         if (NULLS.contains(text)) {
             return NULL;
         }
-        boolean withBounds = WITH_BOUNDS.matcher(text).lookingAt();
+        boolean withBounds = Literal.hasBounds(text);
         if (text.startsWith("[") && !withBounds) {
-            return checked(text);
+            return type.isLocalized() ? new JsonArrayText(values()).rewrite(type, checked(text)) : checked(text);
         }
         if (!text.startsWith("{") && !withBounds) {
             throw new IllegalArgumentException("it is no array. Write one as {1,2} or as [1,2]");
         }
         if (!CHECKED_BY_MEMBERS.contains(kind)) {
             // json_populate_record hands a string to the input function of the array's type.
-            return quoted(text);
+            return quoted(values().rewrite(type, text));
         }
         if (withBounds) {
             throw new IllegalArgumentException("an array of times or bytes must begin at index 1. Remove its bounds");
         }
-        return checked(ELEMENT.matcher(text)
-                .replaceAll(element -> Matcher.quoteReplacement(scalar(
-                        kind,
-                        element.group(1) == null
-                                ? element.group()
-                                : element.group(1).replace("\\\\", "\\"))))
-                .replace('{', '[')
-                .replace('}', ']'));
+        // Apart from its braces, a rewritten array of these kinds is JSON.
+        String literal = kind == Kind.BYTEA ? arrayOfBytes(text) : values().rewrite(type, text);
+        return checked(literal.replace('{', '[').replace('}', ']'));
+    }
+
+    /** PostgreSQL doubles the backslash of each element, and people do not. */
+    private static String arrayOfBytes(String text) {
+        return Literal.array(text.replaceAll("(?<!\\\\)\\\\x", "\\\\$0"), element -> bytes(Spaces.strip(element)));
     }
 
     private static String truth(String word) {
@@ -113,7 +113,7 @@ record CellText(NumberText numbers, TimeText times) {
         if (!HEX.matcher(text).matches()) {
             throw new IllegalArgumentException("bytes must be hexadecimal and begin with \\x, as in \\x00ff");
         }
-        return quoted(text);
+        return text;
     }
 
     /** Unchecked, a cell could end its field and add others to the document. */

@@ -3,6 +3,7 @@ package io.throughline.cli.transfer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.cli.shards.SqlType;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.Kind;
@@ -157,7 +158,8 @@ final class CsvColumns {
         }
         StringJoiner document = new StringJoiner(",", "{", "}");
         written.forEach((place, column) -> {
-            document.add(CellText.quoted(column.field()) + ":" + cells.json(column, row.get(place)));
+            SqlType type = options.sqlTypes().getOrDefault(column.name(), SqlType.of(column));
+            document.add(CellText.quoted(column.field()) + ":" + cells.json(column, type, row.get(place)));
             sayJsonNull(column, row.get(place), say);
         });
         return document.toString();

@@ -195,7 +195,20 @@ record CsvHeader(
         int expiry = expiryColumn(line, names, options.expiryColumn());
         CsvHeader header =
                 new CsvHeader(separator, names, key, value, expiry, CsvPadding.NONE, options.escapes(), origin, null);
-        return header.isBetterReadAsColumns(line, options.columns()) ? Optional.empty() : Optional.of(header);
+        if (header.isBetterReadAsColumns(line, options.columns())) {
+            return Optional.empty();
+        }
+        refuseSpellings(line, options.columns());
+        return Optional.of(header);
+    }
+
+    private static void refuseSpellings(Line line, @Nullable ColumnOptions options) {
+        if (options != null
+                && (options.spellings().decimalMark() != null
+                        || options.spellings().dateOrder() != null)) {
+            throw new IllegalArgumentException("line " + line.number() + ": the value column holds whole documents, to"
+                    + " which --decimal-mark and --date-order do not apply; leave these options out");
+        }
     }
 
     /** A user's table may have a column named value. Its file must not lose the other columns either. */

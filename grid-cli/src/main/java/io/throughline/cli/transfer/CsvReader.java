@@ -3,6 +3,7 @@ package io.throughline.cli.transfer;
 import io.throughline.cli.transfer.LineReader.Line;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class CsvReader implements EntryReader {
     private final CsvHeader header;
     private final boolean skipNull;
     private final Consumer<String> say;
+    private final BitSet saidLeftOut = new BitSet();
     private boolean saidNull;
     private boolean saidQuotes;
     private boolean saidSpaces;
@@ -132,6 +134,7 @@ final class CsvReader implements EntryReader {
         if (columns != null) {
             return row(first, last, record.fields(), keyText, columns);
         }
+        sayLeftOut(record.fields());
         CsvField value = record.fields().get(header.value());
         String valueText = header.padding().value(value, header.names().get(header.value()));
         if (header.mayHaveEscapes() && (CsvFields.mayBeEscaped(keyText) || CsvFields.mayBeEscaped(valueText))) {
@@ -195,6 +198,29 @@ final class CsvReader implements EntryReader {
 
     private String escapesHint() {
         return header.mayHaveEscapes() ? "; --escapes if PostgreSQL's COPY wrote the file as text" : "";
+    }
+
+    /** Spreadsheets save empty columns without a name, so such a column is named only when it has a value. */
+    private void sayLeftOut(List<CsvField> row) {
+        List<String> leftOut = new ArrayList<>();
+        for (int place = 0; place < row.size(); place++) {
+            if (place == header.key()
+                    || place == header.value()
+                    || place == header.expiry()
+                    || saidLeftOut.get(place)) {
+                continue;
+            }
+            String name = Spaces.strip(header.names().get(place).text());
+            if (!name.isEmpty() || !row.get(place).isBlank()) {
+                leftOut.add(name.isEmpty() ? "column " + (place + 1) : Excerpt.of(name));
+                saidLeftOut.set(place);
+            }
+        }
+        if (!leftOut.isEmpty()) {
+            say.accept("These columns are not imported: " + String.join(", ", leftOut) + ". The column '"
+                    + Excerpt.of(header.names().get(header.value()).text()) + "' is the whole value. In a JSON map,"
+                    + " --key-column with --all-columns makes a document of all columns");
+        }
     }
 
     private void saySpaces(Line line, CsvField key) {

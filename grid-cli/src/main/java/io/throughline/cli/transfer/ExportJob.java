@@ -201,9 +201,20 @@ public final class ExportJob {
                             + " has changed since its export was broken off, within what had been exported. Give --restart to"
                             + " export all of it anew, in place of the file.");
         }
+        config.shardsOf(map).forEach(shard -> requireCovered(found, shard.name()));
         say.accept(
                 "going on behind " + found.entries() + " entries (" + checkpoint.file() + "; --restart begins anew)");
         return Optional.of(found);
+    }
+
+    /** Earlier versions began an export even if throughline.yaml lacked a shard. */
+    private void requireCovered(ExportCheckpoint found, String shard) {
+        if (found.ranges().stream().noneMatch(range -> range.range().shard().equals(shard))) {
+            throw new CommandFailed(
+                    ExitCode.BAD_INPUT,
+                    "The checkpoint " + checkpoint.file() + " lacks " + shard
+                            + ". Give --restart to export all shards.");
+        }
     }
 
     private boolean isUnchanged(ExportCheckpoint found) throws IOException {

@@ -140,10 +140,23 @@ final class NdjsonReader implements EntryReader {
                 line.end(),
                 line.number() + 1,
                 key,
-                value,
+                format.isJson() ? withExportedSpaces(text, key, value) : value,
                 anyKey,
                 anyValue,
                 Objects.requireNonNullElse(expiresAt, ""));
+    }
+
+    /**
+     * Exports up to version 0.1.0 wrote the spaces around a document into the line, and no others. In a line of exactly that form, they
+     * therefore belong to the document.
+     */
+    private static String withExportedSpaces(String line, String key, String document) {
+        String start = "{\"key\":" + CellText.quoted(key) + ",\"value\":";
+        if (!line.startsWith(start) || line.length() == start.length() + document.length() + 1) {
+            return document;
+        }
+        String rest = line.substring(start.length(), line.length() - 1);
+        return rest.strip().equals(document) ? rest : document;
     }
 
     private static Parsed schema(Line line, JsonParser parser) throws IOException {
@@ -194,7 +207,7 @@ final class NdjsonReader implements EntryReader {
     }
 
     /** As it stands in the line: spaces, digits and the order of fields are kept. */
-    private static String raw(String text, JsonParser parser) throws IOException {
+    static String raw(String text, JsonParser parser) throws IOException {
         int from = (int) parser.currentTokenLocation().getCharOffset();
         parser.skipChildren();
         parser.finishToken();

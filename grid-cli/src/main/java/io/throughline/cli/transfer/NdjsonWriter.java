@@ -30,7 +30,7 @@ final class NdjsonWriter implements EntryWriter {
             String field = format.isSerialized() ? NdjsonReader.ANY_VALUE : "value";
             return beforeKey + quoted(key) + ",\"" + field + "\":" + quoted(value) + end;
         }
-        // A line can't hold line breaks, and the reader takes spaces around a document for the line's own.
+        // A line can't hold line breaks, and JSON tools take spaces around a document for the line's own.
         boolean asString = value.indexOf('\n') >= 0
                 || value.indexOf('\r') >= 0
                 || value.strip().length() < value.length();

@@ -56,15 +56,20 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
                 + withComma.get() + " with --decimal-mark comma. Pass one of them");
     }
 
+    /** For a type whose values PostgreSQL never writes as 1.234, so that this spelling has two meanings in every file. */
+    String unambiguous(String text) {
+        String number = number(text);
+        return likePostgres && text.contains(".") ? new NumberText(mark, false).number(text) : number;
+    }
+
     String wholeNumber(String text) {
-        String number = ZERO_FRACTION.matcher(number(text)).replaceFirst("");
+        String number = ZERO_FRACTION.matcher(unambiguous(text)).replaceFirst("");
         if (number.contains("e") || number.contains("E")) {
             throw new IllegalArgumentException("a spreadsheet drops digits when it writes a whole number with an"
                     + " exponent. Save the file with all digits");
         }
         if (number.contains(".")) {
-            throw new IllegalArgumentException("it is no whole number"
-                    + (mark == null ? ". If a point separates thousands, pass --decimal-mark comma" : ""));
+            throw new IllegalArgumentException("it is no whole number");
         }
         return number;
     }

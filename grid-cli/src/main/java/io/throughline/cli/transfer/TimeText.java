@@ -19,9 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
 
-    /** PostgreSQL writes these, and the members check them. */
-    private static final Pattern BEYOND_ISO =
-            Pattern.compile("-?infinity|\\d{4}-\\d\\d-\\d\\d[ \\d:.+-]* BC|\\d{5,7}-\\d\\d-\\d\\d[ \\d:.+-]*");
+    private static final String CLOCK = " \\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?";
+    private static final String OFFSET = "[+-]\\d\\d(:?\\d\\d(:\\d\\d)?)?";
+    private static final Pattern FAR_DATE = beyondIso("");
+    private static final Pattern FAR_LOCAL_TIMESTAMP = beyondIso("(" + CLOCK + ")?");
+    private static final Pattern FAR_TIMESTAMP = beyondIso(CLOCK + OFFSET);
+    private static final Pattern END_OF_DAY = Pattern.compile("24:00:00" + OFFSET);
 
     private static final String YEAR = "(?<year>\\d{4}|\\d\\d),?(?<time>[ T].*)?";
     private static final Pattern YEAR_LAST =
@@ -32,8 +35,13 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
     private static final Pattern DIGITS_ONLY = Pattern.compile("^((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)$");
     private static final Pattern TWELVE_HOURS = Pattern.compile("(?<= )(0?[1-9]|1[0-2])(:[\\d:.,]+) ?([AP])M");
 
+    /** Matches what PostgreSQL writes outside the years 1 to 9999. */
+    private static Pattern beyondIso(String time) {
+        return Pattern.compile("-?infinity|\\d{4}-\\d\\d-\\d\\d" + time + " BC|\\d{5,7}-\\d\\d-\\d\\d" + time);
+    }
+
     String date(String text) {
-        if (BEYOND_ISO.matcher(text).matches()) {
+        if (FAR_DATE.matcher(text).matches()) {
             return text;
         }
         Matcher time = read(text);
@@ -48,16 +56,35 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
         if (text.equals("24:00:00")) {
             return text;
         }
-        Matcher time = ExpiryText.YEAR_FIRST.matcher(with24Hours("2000-01-01 " + ExpiryText.normalized(text)));
+        Matcher time = onAnyDay(text);
         if (!time.matches() || time.group("zone") != null) {
             throw new DateTimeException("expected a time of day such as 13:30:00, without a date or a zone");
         }
         return DateTimeFormatter.ISO_LOCAL_TIME.format(ExpiryText.local(time));
     }
 
+    String timeWithOffset(String text) {
+        if (END_OF_DAY.matcher(text).matches()) {
+            return text;
+        }
+        Matcher time = onAnyDay(text);
+        if (!time.matches()) {
+            throw new DateTimeException("expected a time of day such as 13:30:00+01:00, without a date");
+        }
+        if (time.group("zone") == null && (zone == null || !zone.getRules().isFixedOffset())) {
+            throw new DateTimeException("it has no offset, and no date that would tell a region's offset. Add one, or"
+                    + " pass a fixed one, as in --time-zone +01:00");
+        }
+        return DateTimeFormatter.ISO_OFFSET_TIME.format(ExpiryText.withOffset(time, zone));
+    }
+
+    private static Matcher onAnyDay(String time) {
+        return ExpiryText.YEAR_FIRST.matcher(with24Hours("2000-01-01 " + ExpiryText.normalized(time)));
+    }
+
     /** For a column without a time zone. */
     String localTimestamp(String text) {
-        if (BEYOND_ISO.matcher(text).matches()) {
+        if (FAR_LOCAL_TIMESTAMP.matcher(text).matches()) {
             return text;
         }
         Matcher time = read(text);
@@ -73,7 +100,7 @@ record TimeText(@Nullable DateOrder order, @Nullable ZoneId zone) {
     }
 
     String timestamp(String text) {
-        return BEYOND_ISO.matcher(text).matches()
+        return FAR_TIMESTAMP.matcher(text).matches()
                 ? text
                 : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(ExpiryText.withOffset(read(text), zone));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.Spellings.DateOrder;
 import io.throughline.cli.transfer.Spellings.DecimalMark;
 import io.throughline.mapstore.config.TableShape.Column;
@@ -30,7 +31,8 @@ class CellTextTest {
             new NumberText(DecimalMark.COMMA, false), new TimeText(DateOrder.DMY, ZoneId.of("Europe/Berlin")));
 
     private static String json(CellText cells, Kind kind, String text) {
-        return cells.json(new Column("c", "c", kind, false, false, true), new CsvField(text, true));
+        return cells.json(
+                new Column("c", "c", kind, false, false, true), new SqlType.Plain(kind), new CsvField(text, true));
     }
 
     @ParameterizedTest
@@ -156,9 +158,9 @@ class CellTextTest {
             boolean array = random.nextInt(4) == 0;
             String json;
             try {
+                Column column = new Column("c", "c", kind, array, false, true);
                 json = GERMAN.json(
-                        new Column("c", "c", kind, array, false, true),
-                        new CsvField(array ? "{" + text + "}" : text.toString(), true));
+                        column, SqlType.of(column), new CsvField(array ? "{" + text + "}" : text.toString(), true));
             } catch (IllegalArgumentException refused) {
                 assertThat(refused).hasMessageStartingWith("the column 'c' has");
                 continue;

@@ -53,6 +53,7 @@ class CsvColumnsTest {
     private static CsvOptions into(TableShape table, Spellings spellings, String... ignored) {
         ColumnOptions columns = new ColumnOptions(
                 table,
+                Map.of(),
                 List.of(table.key().name()),
                 false,
                 Map.of(),
@@ -62,7 +63,7 @@ class CsvColumnsTest {
     }
 
     private static CsvOptions intoJsonMap(boolean always, Map<String, ColumnType> types) {
-        ColumnOptions columns = new ColumnOptions(null, List.of("id"), always, types, Map.of(), UNTOLD);
+        ColumnOptions columns = new ColumnOptions(null, Map.of(), List.of("id"), always, types, Map.of(), UNTOLD);
         return new CsvOptions("id", "value", null, null, false, null, columns);
     }
 
@@ -158,6 +159,23 @@ class CsvColumnsTest {
         assertThat(read(file, intoJsonMap(false, Map.of()))).containsExactly("7=12");
         assertThat(read(file, intoJsonMap(true, Map.of())))
                 .containsExactly("7={\"id\":\"7\",\"value\":\"12\",\"unit\":\"kg\"}");
+    }
+
+    @Test
+    void the_columns_beside_a_value_column_are_named_once() throws IOException {
+        read(
+                "id,Customer,Stage,Value,,\n1,Acme,won,1200,,\n2,Bolt,open,80,x,\n3,Cog,,1,y,\n",
+                intoJsonMap(false, Map.of()));
+
+        assertThat(said).hasSize(2);
+        assertThat(said.get(0)).contains("not imported: Customer, Stage.", "--all-columns");
+        assertThat(said.get(1)).contains("not imported: column 5.");
+    }
+
+    @Test
+    void options_for_cells_are_refused_for_whole_documents() {
+        assertThatThrownBy(() -> read("key,value\n1,{}\n", into(ITEMS, new Spellings(DecimalMark.COMMA, null, null))))
+                .hasMessageContaining("do not apply");
     }
 
     @Test

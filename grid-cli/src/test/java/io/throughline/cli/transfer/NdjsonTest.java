@@ -229,4 +229,16 @@ class NdjsonTest {
                                     && read.schema().equals(schema)));
         }
     }
+
+    @Test
+    void spaces_around_a_document_are_kept_only_in_a_line_as_old_exports_wrote_it() throws IOException {
+        for (String document : List.of(" {\"a\":1} ", "\t1", "null  ", " \" \"")) {
+            String file = "{\"key\":\"a\\\"\",\"value\":" + document + "}\n{\"key\": \"b\", \"value\":" + document
+                    + "}\n{\"key\":\"c\",\"value\":" + document + ",\"expiresAt\":null}\n";
+
+            assertThat(read(ValueType.of(ValueFormat.JSON), file))
+                    .extracting(parsed -> ((Parsed.Entry) parsed).value())
+                    .containsExactly(document, document.strip(), document.strip());
+        }
+    }
 }

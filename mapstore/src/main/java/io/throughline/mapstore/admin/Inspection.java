@@ -4,6 +4,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.internal.ServerFindings;
@@ -81,5 +82,10 @@ public final class Inspection {
     /** Returns Hazelcast's settings of one of the maps that are written through. Call {@link #ofSettings} first. */
     public static MapConfig firstMap(Config hazelcast, GridConfig grid) {
         return HazelcastSettings.ofStoredMaps(hazelcast, grid).get(0);
+    }
+
+    /** Returns the kind of a built-in type, by its name in {@code pg_type}. */
+    public static Kind kindOf(String type) {
+        return UserTables.kindOf(type);
     }
 }

@@ -126,6 +126,10 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             Map.entry("timestamp", Kind.TIMESTAMP),
             Map.entry("timestamptz", Kind.TIMESTAMPTZ));
 
+    static Kind kindOf(String type) {
+        return KINDS.getOrDefault(type, Kind.OTHER);
+    }
+
     static Optional<UserTableCatalog> read(Connection connection, TableName name) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(RELATION)) {
             statement.setArray(
@@ -157,7 +161,7 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             statement.setLong(1, relation.oid());
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
-                    Kind kind = KINDS.getOrDefault(row.getString(3), Kind.OTHER);
+                    Kind kind = kindOf(row.getString(3));
                     // In JSON, the arrays inside an array of documents could not be told from its own dimensions.
                     boolean asText = kind == Kind.JSON && row.getBoolean(4);
                     attributes.add(new Attribute(

@@ -3,6 +3,7 @@ package io.throughline.mapstore.schema;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.config.UserTableConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -174,5 +175,10 @@ public final class UserTables {
 
     private static boolean isOurs(String schema, GridConfig config) {
         return config.tables().stream().anyMatch(map -> map.schema().equals(schema));
+    }
+
+    /** Returns the kind of a built-in type, by its name in {@code pg_type}. */
+    public static Kind kindOf(String type) {
+        return UserTableCatalog.kindOf(type);
     }
 }
