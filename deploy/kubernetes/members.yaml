@@ -99,6 +99,7 @@ spec:
             - -XX:MaxRAMPercentage=60
             - -XX:+ExitOnOutOfMemoryError
             - -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
+            - -Dsun.misc.unsafe.memory.access=allow
             # A name that isn't known yet is asked for again at once.
             - -Dsun.net.inetaddr.negative.ttl=0
             - -jar

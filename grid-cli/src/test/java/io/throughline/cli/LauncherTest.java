@@ -50,6 +50,7 @@ class LauncherTest {
 
         assertThat(result.out())
                 .contains("-Djava.util.concurrent.ForkJoinPool.common.parallelism=4")
+                .contains("-Dsun.misc.unsafe.memory.access=allow")
                 .contains("-XX:TieredStopAtLevel=1")
                 .contains("GridMain put kv a b c");
     }

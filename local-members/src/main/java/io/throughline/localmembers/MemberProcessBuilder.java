@@ -84,7 +84,11 @@ public final class MemberProcessBuilder {
 
     /** Starts from this class data archive if it is there: a third of the processor time. */
     public MemberProcessBuilder sharedArchive(Path archive) {
-        return Files.exists(archive) ? jvmOption("-XX:SharedArchiveFile=" + archive.toAbsolutePath()) : this;
+        if (!Files.exists(archive)) {
+            return this;
+        }
+        // Java 25 logs errors about --add-opens, and then uses the archive's classes all the same.
+        return jvmOption("-Xlog:cds=off").jvmOption("-XX:SharedArchiveFile=" + archive.toAbsolutePath());
     }
 
     public MemberProcessBuilder systemProperty(String key, String value) {

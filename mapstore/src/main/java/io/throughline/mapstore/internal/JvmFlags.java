@@ -22,6 +22,12 @@ public final class JvmFlags {
             "--add-opens=java.management/sun.management=ALL-UNNAMED",
             "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
+    /**
+     * Hazelcast uses sun.misc.Unsafe, of which Java warns since version 24. The option --sun-misc-unsafe-memory-access sets this
+     * property, but older versions refuse to start with the option.
+     */
+    private static final String ALLOW_UNSAFE = "-Dsun.misc.unsafe.memory.access=allow";
+
     private static final String END_WHEN_FULL = "-XX:+ExitOnOutOfMemoryError";
 
     private static final int HAZELCAST_IO_THREADS = 3;
@@ -30,7 +36,7 @@ public final class JvmFlags {
 
     /** For a client's JVM, such as a command of ./grid. */
     public static List<String> client() {
-        return List.of(COMMON_POOL, "-Dhazelcast.phone.home.enabled=false");
+        return List.of(COMMON_POOL, "-Dhazelcast.phone.home.enabled=false", ALLOW_UNSAFE);
     }
 
     /** For a member's JVM: a client's flags, the module access that Hazelcast needs, and an exit when the heap is full. */
