@@ -50,6 +50,7 @@
     <flyway.version>13.12.0</flyway.version>
     <jackson.version>2.23.0</jackson.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <jcache.version>1.1.1</jcache.version>
     <uplot.version>1.6.30</uplot.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
@@ -78,7 +79,7 @@
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <surefire.jvm>${jvm.forkjoin} -Xmx1g -XX:+UseSerialGC ${tests.compiler} -Xmn256m</surefire.jvm>
+    <surefire.jvm>${jvm.forkjoin} -Dsun.misc.unsafe.memory.access=allow -Xmx1g -XX:+UseSerialGC ${tests.compiler} -Xmn256m</surefire.jvm>
     <!-- Test classes beside each other, each JVM with shards of its own: in most modules they wait more than they work. -->
     <tests.forks>1</tests.forks>
     <tests.timeout>15 m</tests.timeout>

@@ -103,6 +103,7 @@ hazelcast:
           - java.math.
           - java.time.
           - java.util.
+          - javax.cache.expiry.
         class:
           - java.io.EOFException
           - java.io.IOException
@@ -116,6 +117,12 @@ hazelcast:
           - java.net.SocketTimeoutException
           - java.net.UnknownHostException
           - java.nio.channels.ClosedChannelException
+          - javax.cache.CacheException
+          - javax.cache.configuration.FactoryBuilder$SingletonFactory
+          - javax.cache.configuration.MutableCacheEntryListenerConfiguration
+          - javax.cache.integration.CacheLoaderException
+          - javax.cache.integration.CacheWriterException
+          - javax.cache.processor.EntryProcessorException
     # No class is filled by reflection from Compact data that a client sends.
     compact-serialization:
       zero-config-filter:

@@ -25,6 +25,9 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <!-- Hazelcast links to JCache through its own class loader, so member-jars cannot supply it. It is optional, because Spring Boot
+         would choose JCache in an application that inherits it. -->
+    <dependency><groupId>javax.cache</groupId><artifactId>cache-api</artifactId><version>${jcache.version}</version><scope>runtime</scope><optional>true</optional></dependency>
     <!-- The charts of the console, which names the version in ConsolePages. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>

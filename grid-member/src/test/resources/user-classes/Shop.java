@@ -1,5 +1,7 @@
 package com.example.shop;
 
+import com.hazelcast.client.cache.impl.HazelcastClientCachingProvider;
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.nio.ObjectDataInput;
@@ -10,7 +12,13 @@ import com.hazelcast.nio.serialization.compact.CompactReader;
 import com.hazelcast.nio.serialization.compact.CompactSerializer;
 import com.hazelcast.nio.serialization.compact.CompactWriter;
 import com.hazelcast.query.Predicate;
+import java.io.Serializable;
 import java.util.Map;
+import javax.cache.Cache;
+import javax.cache.configuration.MutableConfiguration;
+import javax.cache.expiry.CreatedExpiryPolicy;
+import javax.cache.expiry.Duration;
+import javax.cache.processor.MutableEntry;
 
 /** A user's classes. Each method without arguments creates something that a test sends to a member. */
 public class Shop {
@@ -143,5 +151,24 @@ public class Shop {
         public void afterPut(Object value) {}
 
         public void afterRemove(Object value) {}
+    }
+
+    public static String doubledInJCache(HazelcastInstance client, String value) {
+        var settings = new MutableConfiguration<String, String>()
+                .setTypes(String.class, String.class)
+                .setExpiryPolicyFactory(CreatedExpiryPolicy.factoryOf(Duration.ONE_HOUR));
+        Cache<String, String> cache =
+                new HazelcastClientCachingProvider(client).getCacheManager().createCache("prices", settings);
+        cache.put("a", value);
+        cache.invoke("a", new Doubling());
+        return cache.get("a");
+    }
+
+    public static class Doubling implements javax.cache.processor.EntryProcessor<String, String, Void>, Serializable {
+        @Override
+        public Void process(MutableEntry<String, String> entry, Object... arguments) {
+            entry.setValue(entry.getValue().repeat(2));
+            return null;
+        }
     }
 }

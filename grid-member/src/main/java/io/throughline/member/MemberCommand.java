@@ -174,6 +174,11 @@ public final class MemberCommand implements Callable<Integer> {
                 e.printStackTrace();
             }
             return e.exitCode().status();
+        } catch (RuntimeException | Error e) {
+            hook.decided();
+            e.printStackTrace();
+            complain("the member failed unexpectedly: " + e);
+            return ExitCode.UNEXPECTED.status();
         }
     }
 

@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each start that can't succeed ends with one line that says what to correct, and an exit code of its own. */
 @ExtendWith(SharedGrid.Once.class)
@@ -70,6 +74,38 @@ class BadStartTest {
                 .singleElement()
                 .asString()
                 .startsWith("grid-member: " + config.resolve("hazelcast.yaml") + " is missing");
+    }
+
+    /** Stands for a user's class whose library is missing. */
+    public static final class Unlinked {
+        static {
+            link();
+        }
+
+        private static void link() {
+            throw new NoClassDefFoundError("com/example/Library");
+        }
+    }
+
+    public static final class Exiting {
+        public Exiting() {
+            System.exit(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Unlinked, com/example/Library", "Exiting, System.exit"})
+    void a_crash_is_never_taken_for_an_orderly_stop(String factory, String cause) throws Exception {
+        String name = Matcher.quoteReplacement(BadStartTest.class.getName() + "$" + factory);
+        edit(
+                "hazelcast.yaml",
+                "  serialization:\n",
+                "  serialization:\n    data-serializable-factories: [{factory-id: 7, class-name: " + name + "}]\n");
+
+        try (MemberProcess member = builder().start()) {
+            assertThat(member.exitCode().get(2, TimeUnit.MINUTES)).isEqualTo(ExitCode.UNEXPECTED.status());
+            assertThat(member.log()).content().containsPattern("grid-member: .*" + cause);
+        }
     }
 
     @Test

@@ -41,6 +41,7 @@ final class UserClasses {
         Files.delete(folder.resolve("classes/com/example/shop/Shop$Missing.class"));
         add("com/hazelcast/map/EntryProcessor.class", "broken");
         add("com/fasterxml/jackson/databind/ObjectMapper.class", "broken");
+        add("javax/cache/Caching.class", "broken");
         add("META-INF/services/com.hazelcast.SerializerHook", "io.throughline.HookOfAnotherVersion");
         pack(jar);
     }

@@ -205,6 +205,13 @@ class UserClassesTest {
     }
 
     @Test
+    void jcache_works_even_if_the_jar_has_a_copy_of_it() throws Exception {
+        var doubled = classes.loadClass(SHOP).getMethod("doubledInJCache", HazelcastInstance.class, String.class);
+
+        assertThat(doubled.invoke(null, client, "ab")).isEqualTo("abab");
+    }
+
+    @Test
     void a_member_that_lacks_a_configured_factory_does_not_start_and_names_the_folder() throws Exception {
         Path withoutJars = folder.path().resolve("without-jars");
         writeConfig(withoutJars);

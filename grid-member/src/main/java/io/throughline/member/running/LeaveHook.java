@@ -3,6 +3,7 @@ package io.throughline.member.running;
 import io.throughline.member.log.MemberLog;
 import io.throughline.member.process.ExitCode;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,12 @@ public final class LeaveHook implements Runnable {
             MemberLog.end();
             return;
         }
+        if (isExitCalled()) {
+            System.err.println(
+                    "grid-member: a class in this member has called System.exit; check the jars in member-jars");
+            end(ExitCode.UNEXPECTED);
+            return;
+        }
         GridMember member = serving.get();
         if (member == null) {
             // Still starting: it has served nothing, and others see it go as they'd see it crash.
@@ -44,6 +51,14 @@ public final class LeaveHook implements Runnable {
         }
         endAfter(member.leaveBound());
         end(member.leave());
+    }
+
+    /** The JVM runs the hook after System.exit too. The caller then waits for ever, so a handover might never end. */
+    private static boolean isExitCalled() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                        && frame.getMethodName().equals("exit"));
     }
 
     private static void endAfter(Duration bound) {
