@@ -250,13 +250,13 @@ public final class GridTable {
         }
     }
 
-    /** A text of others may have what would move the cursor. */
     /** Compose and Kubernetes give all members the same long prefix, so a name that doesn't fit keeps its end. */
     private static String memberName(JsonNode member) {
         String name = member.path("name").asText();
         return name.length() <= NAME_WIDTH ? name : "…" + name.substring(name.length() - NAME_WIDTH + 1);
     }
 
+    /** A text of others may have what would move the cursor. */
     private static String cut(String text, int width) {
         String plain = text.replaceAll("\\p{Cntrl}", " ");
         return plain.length() <= width ? plain : plain.substring(0, width - 1) + "…";
