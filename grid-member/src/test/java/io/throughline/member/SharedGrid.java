@@ -155,7 +155,7 @@ public final class SharedGrid implements AutoCloseable {
         return config;
     }
 
-    private static ClientConfig clientConfig(GridFolder folder) {
+    static ClientConfig clientConfig(GridFolder folder) {
         byte[] yaml = HazelcastYaml.forClientsOf(folder.memberAddresses()).getBytes(StandardCharsets.UTF_8);
         return new YamlClientConfigBuilder(new ByteArrayInputStream(yaml)).build();
     }

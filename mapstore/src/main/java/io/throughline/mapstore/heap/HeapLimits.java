@@ -18,6 +18,12 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
     /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/operations/sizing.md). */
     private static final int UNCOUNTED_BYTES_OF_ENTRY = 100;
 
+    /** What a map takes without its record stores (docs/operations/sizing.md). */
+    public static final int BYTES_OF_MAP = 20 << 10;
+
+    /** What a map takes in each partition where it has a record store, without the entries. */
+    public static final int BYTES_OF_RECORD_STORE = 5 << 10;
+
     /** Entries and operations up to this size count as small. */
     public static final int SMALL_BYTES = 1 << 10;
 
@@ -35,14 +41,29 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
         return new HeapLimits(heap, largestValue, !compacts && largestValue >= heap / 4096);
     }
 
-    /** Entries and backup copies in memory, while everything else holds {@code others} bytes. */
-    public long entries(long others) {
-        return Math.max(heap / 10, heap * 2 / 5 - (roundsUp ? 2 * others : others));
+    /** Entries, backup copies and their record stores, while calls hold {@code others} bytes and the maps themselves {@code maps}. */
+    public long entries(long others, long maps) {
+        return Math.max(heap / 10, heap * 2 / 5 - maps - (roundsUp ? 2 * others : others));
     }
 
     /** Entries exceed this only if they cannot be evicted, or not fast enough. Nothing large is added then. */
     public long entriesAtMost() {
         return heap / 2;
+    }
+
+    /** Above this, empty record stores are dropped. A member with few maps keeps them, because it would soon need them again. */
+    public long spareRecordStores() {
+        return heap / 16;
+    }
+
+    /** What maps keep when all their entries have gone. Further maps are refused. */
+    public long maps() {
+        return heap / 4;
+    }
+
+    /** Maps that need their empty record stores grow after they were admitted. Above this, they get no further record stores. */
+    public long mapsAtMost() {
+        return heap / 3;
     }
 
     /** What {@code count} entries take in the heap, given Hazelcast's estimate for them. */

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.heap;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.throughline.mapstore.heap.Allowance.Decision;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -30,7 +30,11 @@ public final class LoadBudget {
     private final List<Allowance> loadedOfAllShards;
     private final Allowance loaded;
     private final AtomicLong waiting;
-    private final Map<Place, PartitionClaims> claims = new ConcurrentHashMap<>();
+    private final Map<Place, PartitionClaims> claims = Caffeine.newBuilder()
+            .weakValues()
+            .executor(Runnable::run)
+            .<Place, PartitionClaims>build()
+            .asMap();
     private volatile boolean blocked;
 
     private LoadBudget(HeapLimits limits, List<Allowance> loadedOfAllShards, Allowance loaded, AtomicLong waiting) {
@@ -51,7 +55,7 @@ public final class LoadBudget {
                 .toList();
     }
 
-    /** Starts to count the loads of a map's partition. Without this call only the size of each query is bounded. */
+    /** Counts the loads of a map's partition for as long as the caller keeps the result. Otherwise only the size of each query is bounded. */
     public PartitionClaims watch(String map, int partition) {
         PartitionClaims watched = new PartitionClaims(loaded);
         claims.put(new Place(map, partition), watched);

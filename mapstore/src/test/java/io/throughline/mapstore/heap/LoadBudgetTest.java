@@ -51,9 +51,10 @@ class LoadBudgetTest {
     void rows_that_are_held_for_one_shard_keep_no_other_shard_waiting() {
         List<LoadBudget> shards = LoadBudget.ofShards(2, new HeapLimits(512L * MIB, MIB, false), () -> 0);
         LoadBudget sick = shards.get(0);
-        sick.watch("kv", 0).operationBegins(() -> null);
+        PartitionClaims watched = sick.watch("kv", 0);
+        watched.operationBegins(() -> null);
 
-        sick.add(sick.claimOf("kv", 0), 32 * MIB);
+        sick.add(watched.current(), 32 * MIB);
 
         assertThat(sick.decide(null).decision()).isEqualTo(WAIT);
         assertThat(shards.get(1).decide(null).decision()).isEqualTo(ADMIT);

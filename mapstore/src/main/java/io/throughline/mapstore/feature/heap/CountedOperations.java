@@ -9,6 +9,7 @@ import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.operation.GetAllOperation;
 import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.MapPartitionDestroyOperation;
 import com.hazelcast.map.impl.operation.MultipleEntryOperation;
 import com.hazelcast.map.impl.operation.PartitionWideEntryOperation;
 import com.hazelcast.map.impl.operation.PutAllOperation;
@@ -17,6 +18,7 @@ import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.map.impl.tx.MapTxnOperation;
 import com.hazelcast.spi.impl.operationservice.BackupOperation;
 import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
+import io.throughline.mapstore.hazelcast.correction.LocalOperation;
 import io.throughline.mapstore.heap.Allowance;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.PartitionClaims;
@@ -56,6 +58,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     private final Set<MapOperation> view = Collections.unmodifiableSet(queue.keySet());
     private @Nullable String refusalOfPart;
     private long partRefusedAt;
+    private boolean used;
 
     CountedOperations(HeapGuard guard, String map, int partition) {
         this.guard = guard;
@@ -72,6 +75,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         }
         Share share = operation instanceof BackupOperation ? Share.NONE : admit(operation);
         queue.put(operation, share);
+        used = true;
         if (queue.size() == 1) {
             begin(share);
         }
@@ -79,6 +83,9 @@ final class CountedOperations extends AbstractSet<MapOperation> {
     }
 
     private Share admit(MapOperation operation) {
+        if (!used) {
+            checkRoomForRecordStore(operation);
+        }
         AtomicInteger call = hasManyAnswers(operation) ? admitPartOfCall(operation) : null;
         if (operation instanceof ReadonlyOperation) {
             checkLinkToCaller(operation);
@@ -93,6 +100,23 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         }
         operations.take(bytes);
         return new Share(bytes, call);
+    }
+
+    /** A commit's key is locked already, and what the member does by itself or to free memory must not fail. */
+    private void checkRoomForRecordStore(MapOperation operation) {
+        RecordStore<?> store = operation.getRecordStore();
+        if (guard.mapsFillHeap()
+                && EmptyStores.areNeededBy(store.getMapContainer())
+                && store.size() == 0
+                && store.getLockedEntryCount() == 0
+                && !(operation instanceof LocalOperation || operation instanceof MapPartitionDestroyOperation)) {
+            guard.dropUnless(store, () -> used);
+            throw refuse(
+                    operation,
+                    "maps with an index or a Near Cache keep memory in each partition, and this member's maps exceed "
+                            + guard.limits().describe(guard.limits().mapsAtMost()),
+                    "Destroy maps that are not in use, which keeps their rows");
+        }
     }
 
     private void checkRoomFor(MapOperation operation) {
@@ -131,13 +155,18 @@ final class CountedOperations extends AbstractSet<MapOperation> {
         String refusal = call == null ? null : guard.gathered().refusalOf(call);
         if (refusal != null) {
             rememberRefusal(refusal);
-        } else if (call == null && System.nanoTime() - partRefusedAt < REPEATED_WITHIN_NANOS && isRepeated(operation)) {
+        } else if (call == null && expectsRepetition() && isRepeated(operation)) {
             refusal = refusalOfPart;
         }
         if (refusal != null) {
             throw refuse(operation, refusal, "Ask for fewer keys at a time");
         }
         return call;
+    }
+
+    /** Whether a part of a call was refused here, which Hazelcast may still send again. */
+    boolean expectsRepetition() {
+        return refusalOfPart != null && System.nanoTime() - partRefusedAt < REPEATED_WITHIN_NANOS;
     }
 
     private void rememberRefusal(String refusal) {
@@ -147,9 +176,8 @@ final class CountedOperations extends AbstractSet<MapOperation> {
 
     /** A client sends its {@code getAll} to each partition by itself, with only the keys of that partition. */
     private boolean isRepeated(MapOperation operation) {
-        return refusalOfPart != null
-                && !(operation instanceof GetAllOperation
-                        && operation.createState().getKeys().stream().allMatch(this::belongsHere));
+        return !(operation instanceof GetAllOperation
+                && operation.createState().getKeys().stream().allMatch(this::belongsHere));
     }
 
     private boolean belongsHere(Data key) {

@@ -16,18 +16,21 @@ import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.heap.HeapLimits;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Evicts entries and backup copies before they expire, when they take too much of the heap. Their rows are on the shards. Locked entries
- * stay.
+ * stay. The record stores count too, because for a small map they take far more than its entries.
  *
  * <p>Hazelcast's own eviction does not do this job. It adds up all partitions at every put, takes one entry for each new one whatever
  * their sizes, looks only at the partition that was written, and has a separate limit for each map.
@@ -41,6 +44,26 @@ final class EarlyEviction {
     /** An eviction looks at all entries, so it frees enough to last a while. */
     private static final double SHARE_OF_LIMIT_LEFT = 0.85;
 
+    /**
+     * The bytes that our maps take in their partitions.
+     *
+     * @param entries includes the backup copies
+     * @param stores the record stores that go when they are empty
+     * @param neededStores those that {@linkplain EmptyStores#areNeededBy stay}
+     */
+    record Held(long entries, long stores, long neededStores) {
+
+        static final Held NOTHING = new Held(0, 0, 0);
+
+        long evictable() {
+            return entries + stores;
+        }
+
+        Held plus(Held other) {
+            return new Held(entries + other.entries, stores + other.stores, neededStores + other.neededStores);
+        }
+    }
+
     private record Candidate(Data key, long order) {}
 
     private final NodeEngineImpl engine;
@@ -48,31 +71,53 @@ final class EarlyEviction {
     private final Predicate<String> maps;
     private final HeapLimits limits;
     private final Counter evicted;
+    private final IntConsumer dropEmptyStores;
     /** Is 1 for each partition whose eviction has not run yet. */
     private final AtomicIntegerArray queued;
 
-    EarlyEviction(NodeEngineImpl engine, Predicate<String> maps, HeapLimits limits, Counter evicted) {
+    EarlyEviction(
+            NodeEngineImpl engine,
+            Predicate<String> maps,
+            HeapLimits limits,
+            Counter evicted,
+            IntConsumer dropEmptyStores) {
         MapService service = engine.getService(MapService.SERVICE_NAME);
         this.engine = engine;
         this.partitions = service.getMapServiceContext().getPartitionContainers();
         this.maps = maps;
         this.limits = limits;
         this.evicted = evicted;
+        this.dropEmptyStores = dropEmptyStores;
         this.queued = new AtomicIntegerArray(partitions.length);
     }
 
-    /** The bytes that the entries and backup copies of our maps take. */
-    long held() {
-        long bytes = 0;
-        for (PartitionContainer partition : partitions) {
-            for (RecordStore<?> store : partition.getAllRecordStores()) {
-                long estimate = store.getOwnedEntryCost();
-                if (estimate > 0 && maps.test(store.getName())) {
-                    bytes += limits.weightOfEntries(estimate, store.getStorage().size());
-                }
+    Held held() {
+        return Arrays.stream(partitions).map(this::heldIn).reduce(Held.NOTHING, Held::plus);
+    }
+
+    private Held heldIn(PartitionContainer partition) {
+        long entries = 0;
+        long stores = 0;
+        long neededStores = 0;
+        for (RecordStore<?> store : partition.getAllRecordStores()) {
+            long estimate = store.getOwnedEntryCost();
+            if (estimate > 0 && isOurs(store)) {
+                entries += limits.weightOfEntries(estimate, store.getStorage().size());
+            }
+            if (!(store instanceof GridRecordStore)) {
+                continue;
+            }
+            if (EmptyStores.areNeededBy(store.getMapContainer())) {
+                neededStores += HeapLimits.BYTES_OF_RECORD_STORE;
+            } else {
+                stores += HeapLimits.BYTES_OF_RECORD_STORE;
             }
         }
-        return bytes;
+        return new Held(entries, stores, neededStores);
+    }
+
+    private boolean isOurs(RecordStore<?> store) {
+        return store instanceof GridRecordStore || maps.test(store.getName());
     }
 
     /** Whether entries that nobody has asked for would only push others out. */
@@ -80,27 +125,53 @@ final class EarlyEviction {
         return held >= limit * SHARE_OF_LIMIT_LEFT;
     }
 
-    /** Has each partition evict the same share of its entries, and does not wait for that. */
-    void shrink(long held, long limit) {
-        double share = 1 - limit * SHARE_OF_LIMIT_LEFT / held;
+    /** Has each partition free the same share of what it holds, and does not wait for that. */
+    void shrink(Held held, long limit) {
+        double excess = held.evictable() - limit * SHARE_OF_LIMIT_LEFT;
+        if (held.stores() > limits.spareRecordStores()) {
+            inEachPartition(partition -> evictWithStores(partition, excess / held.evictable()));
+        } else {
+            inEachPartition(partition -> evict(partition, excess / held.entries()));
+        }
+    }
+
+    /** Has each partition drop its empty record stores, and does not wait for that. */
+    void sweep() {
+        inEachPartition(partition -> dropEmptyStores.accept(partition.getPartitionId()));
+    }
+
+    private void inEachPartition(Consumer<PartitionContainer> work) {
         for (PartitionContainer partition : partitions) {
             int id = partition.getPartitionId();
             if (queued.compareAndSet(id, 0, 1)) {
-                engine.getOperationService().execute(new PartitionTask(id, () -> evict(partition, share)));
+                engine.getOperationService().execute(new PartitionTask(id, () -> {
+                    try {
+                        work.accept(partition);
+                    } finally {
+                        queued.set(id, 0);
+                    }
+                }));
             }
         }
     }
 
+    /** Entries leave only if dropping the empty record stores does not free enough. */
+    private void evictWithStores(PartitionContainer partition, double share) {
+        double goal = heldIn(partition).evictable() * (1 - share);
+        dropEmptyStores.accept(partition.getPartitionId());
+        long left = heldIn(partition).evictable();
+        if (left > goal) {
+            evict(partition, 1 - goal / left);
+            dropEmptyStores.accept(partition.getPartitionId());
+        }
+    }
+
     private void evict(PartitionContainer container, double share) {
-        try {
-            IPartition partition = engine.getPartitionService().getPartition(container.getPartitionId(), false);
-            for (RecordStore<?> store : container.getAllRecordStores()) {
-                if (maps.test(store.getName()) && !partition.isMigrating()) {
-                    evict(store, partition, share);
-                }
+        IPartition partition = engine.getPartitionService().getPartition(container.getPartitionId(), false);
+        for (RecordStore<?> store : container.getAllRecordStores()) {
+            if (isOurs(store) && !partition.isMigrating()) {
+                evict(store, partition, share);
             }
-        } finally {
-            queued.set(container.getPartitionId(), 0);
         }
     }
 

@@ -1,16 +1,21 @@
 package io.throughline.mapstore.feature.heap;
 
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.feature.heap.EarlyEviction.Held;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.heap.Allowance;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
@@ -22,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -38,15 +44,20 @@ import org.slf4j.LoggerFactory;
  *   <li>{@link LoadBudget}: rows on their way from the shards;
  *   <li>{@link GatheredAnswers} and {@link QueryAnswers}: answers that are put together from many partitions;
  *   <li>{@link Outboxes}: answers and events that clients have yet to read;
- *   <li>{@link EarlyEviction}: entries and backup copies, which get what the others leave.
+ *   <li>{@link MapAdmission}: the maps themselves;
+ *   <li>{@link EarlyEviction} and {@link EmptyStores}: entries, backup copies and record stores, which get what the others leave.
  * </ul>
  *
- * <p>A thread of its own adds up the entries 20 times a second, so a put pays nothing for that. Thread-safe.
+ * <p>A thread of its own adds up the entries up to 20 times a second, so a put pays nothing for that. Thread-safe.
  */
 public final class HeapGuard implements Feature, MapFeature {
 
     private static final Logger log = LoggerFactory.getLogger(HeapGuard.class);
     private static final long CHECK_EVERY_NANOS = 50_000_000;
+    private static final int CHECKS_BETWEEN_SWEEPS = 20;
+
+    /** Adding up visits every record store, so a member with more of them does it less often. */
+    private static final long STORE_BYTES_PER_CHECK = 10_000L * HeapLimits.BYTES_OF_RECORD_STORE;
 
     private final Patches patches;
     private final NodeEngineImpl engine;
@@ -59,7 +70,13 @@ public final class HeapGuard implements Feature, MapFeature {
     private final Outboxes outboxes;
     private final ClientGates gates;
     private final EarlyEviction eviction;
-    private volatile long entries;
+    private final MapAdmission admission;
+    private final RetainedStatistics statistics;
+    private final EmptyStores emptyStores;
+    private volatile Held held = Held.NOTHING;
+    private long checks;
+    private long nextSum;
+    private long nextSweep;
     private volatile boolean closed;
 
     public HeapGuard(MemberCore core) {
@@ -83,8 +100,15 @@ public final class HeapGuard implements Feature, MapFeature {
         Counter evicted = Counter.builder("throughline.heap.evictions")
                 .description("Entries that their owner evicted before they expired because memory was short")
                 .register(meters);
-        this.eviction = new EarlyEviction(engine, maps, limits, evicted);
-        gauge(meters, "entries", guard -> guard.entries);
+        this.statistics = new RetainedStatistics(
+                engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext());
+        this.emptyStores = new EmptyStores(engine, maps, statistics);
+        this.eviction = new EarlyEviction(engine, maps, limits, evicted, emptyStores::drop);
+        Predicate<String> ofPatterns = name ->
+                core.config().map(name).filter(GridMapConfig::sharesTable).isPresent();
+        this.admission = new MapAdmission(engine, ofPatterns, limits, overloads, () -> held.neededStores());
+        gauge(meters, "entries", guard -> guard.held.entries());
+        gauge(meters, "maps", guard -> guard.admission.held() + guard.held.stores());
         gauge(meters, "requests", HeapGuard::requests);
         gauge(meters, "loads", HeapGuard::loaded);
         gauge(meters, "answers", HeapGuard::answers);
@@ -92,7 +116,7 @@ public final class HeapGuard implements Feature, MapFeature {
 
     private void gauge(MeterRegistry meters, String holder, ToDoubleFunction<HeapGuard> bytes) {
         Gauge.builder("throughline.heap.held", this, bytes)
-                .description("Bytes of the heap that entries, requests, loads and answers hold")
+                .description("Bytes of the heap that entries, maps, requests, loads and answers hold")
                 .baseUnit("bytes")
                 .tag("by", holder)
                 .register(meters);
@@ -114,6 +138,11 @@ public final class HeapGuard implements Feature, MapFeature {
         records.queueIn(() -> new CountedOperations(this, records.getName(), records.getPartitionId()));
     }
 
+    @Override
+    public void beforeServing(int partition) {
+        emptyStores.partitionGained(partition);
+    }
+
     /** @throws ReflectiveOperationException if this Hazelcast has other fields; the limits that need none of them still apply */
     private void putInto(Hooks hooks) throws ReflectiveOperationException {
         Consumer<Throwable> whenBroken = failure -> patches.failed(Patch.HEAP_LIMITS, failure);
@@ -123,6 +152,8 @@ public final class HeapGuard implements Feature, MapFeature {
         thread.start();
         hooks.queries().checkAnswers(new QueryAnswers(engine, maps, limits, overloads)::check);
         hooks.messages().add(ClientMessages.Stage.HEAP_GATE, gates.atLogin(whenBroken));
+        admission.putInto(hooks.maps());
+        hooks.maps().replaceStatistics(statistics);
         QueuedBytes.link();
     }
 
@@ -141,18 +172,28 @@ public final class HeapGuard implements Feature, MapFeature {
     private void check() {
         outboxes.check();
         gates.check(entriesFillHeap());
-        entries = eviction.held();
+        if (++checks >= nextSum) {
+            held = eviction.held();
+            nextSum = checks + 1 + (held.stores() + held.neededStores()) / STORE_BYTES_PER_CHECK;
+            makeRoom();
+        }
         boolean noRoom = entriesFillHeap() || outboxes.isFull();
         operations.keySet().forEach(shard -> shard.loadBudget().block(noRoom));
+    }
+
+    private void makeRoom() {
         long limit = limitOfEntries();
-        if (entries > limit) {
-            eviction.shrink(entries, limit);
+        if (held.evictable() > limit) {
+            eviction.shrink(held, limit);
+        } else if (held.stores() > limits.spareRecordStores() && checks >= nextSweep) {
+            nextSweep = checks + CHECKS_BETWEEN_SWEEPS;
+            eviction.sweep();
         }
     }
 
     /** A value on its way to a shard or a backup is copied, and so is one that was loaded. */
     private long limitOfEntries() {
-        return limits.entries(2 * (requests() + loaded()) + answers());
+        return limits.entries(2 * (requests() + loaded()) + answers(), admission.held());
     }
 
     /** A client's write counts in both. */
@@ -173,11 +214,25 @@ public final class HeapGuard implements Feature, MapFeature {
 
     /** Whether entries that nobody has asked for would only push others out. */
     public boolean isShortOfRoom() {
-        return EarlyEviction.isNearLimit(entries, limits.entries(0));
+        return EarlyEviction.isNearLimit(held.evictable(), limits.entries(0, admission.held()));
     }
 
     boolean entriesFillHeap() {
-        return entries > limits.entriesAtMost();
+        return held.entries() > limits.entriesAtMost();
+    }
+
+    boolean mapsFillHeap() {
+        return admission.held() > limits.mapsAtMost();
+    }
+
+    /** Drops the record store that Hazelcast has created for a refused operation, once that operation has ended. */
+    void dropUnless(RecordStore<?> store, BooleanSupplier used) {
+        int partition = store.getPartitionId();
+        engine.getOperationService()
+                .execute(new PartitionTask(
+                        partition,
+                        () -> emptyStores.drop(
+                                partition, map -> map == store.getMapContainer() && !used.getAsBoolean())));
     }
 
     NodeEngineImpl engine() {

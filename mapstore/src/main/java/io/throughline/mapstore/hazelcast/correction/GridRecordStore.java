@@ -101,6 +101,11 @@ public class GridRecordStore extends DefaultRecordStore {
         newOperations = emptySet;
     }
 
+    /** Returns the set from {@link #queueIn}, which an earlier record store may have been given. */
+    public Set<MapOperation> waitingOperations() {
+        return queue().operations();
+    }
+
     OperationQueue newQueue(AtomicInteger gains) {
         return new OperationQueue(newOperations.get(), new TransactionLocks(this), gains);
     }

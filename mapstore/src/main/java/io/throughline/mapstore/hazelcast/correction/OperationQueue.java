@@ -32,6 +32,10 @@ final class OperationQueue extends AbstractSet<MapOperation> {
         this.gains = gains;
     }
 
+    Set<MapOperation> operations() {
+        return operations;
+    }
+
     TransactionLocks locks() {
         return locks;
     }

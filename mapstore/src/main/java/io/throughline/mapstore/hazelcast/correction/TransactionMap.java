@@ -39,9 +39,10 @@ public final class TransactionMap extends TransactionalMapProxy {
             @Override
             @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
             public <T extends TransactionalObject> T createTransactionalObject(String map, Transaction transaction) {
+                T plain = hazelcasts.createTransactionalObject(map, transaction); // An earlier hook may refuse the map.
                 return maps.test(map)
                         ? (T) new TransactionMap(map, hooks.context().service(), engine, transaction)
-                        : hazelcasts.createTransactionalObject(map, transaction);
+                        : plain;
             }
 
             @Override

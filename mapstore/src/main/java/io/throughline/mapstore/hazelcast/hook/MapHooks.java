@@ -5,6 +5,7 @@ import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.internal.services.TransactionalService;
 import com.hazelcast.internal.util.ConstructorFunction;
 import com.hazelcast.map.impl.InterceptorRegistry;
+import com.hazelcast.map.impl.LocalMapStatsProvider;
 import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapContainerImpl;
 import com.hazelcast.map.impl.MapService;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The hooks into a member's map service. Each of them has one user. */
+/** The hooks into a member's map service. */
 public final class MapHooks {
 
     /** Hazelcast reads this field directly, so overriding its getter is not enough. */
@@ -77,6 +78,14 @@ public final class MapHooks {
     /** Wraps the service that creates the maps of transactions. */
     public void wrapTransactions(UnaryOperator<TransactionalService> wrapper) throws ReflectiveOperationException {
         PrivateFields.wrap(MapService.class, "transactionalService", service, wrapper);
+    }
+
+    /** The new provider shares the counters of Hazelcast's own, to which the query runner goes on adding. */
+    public void replaceStatistics(LocalMapStatsProvider provider) throws ReflectiveOperationException {
+        Object counters =
+                PrivateFields.get(LocalMapStatsProvider.class, "statsMap", context.getLocalMapStatsProvider());
+        PrivateFields.set(LocalMapStatsProvider.class, "statsMap", provider, counters);
+        PrivateFields.set(context.getClass(), "localMapStatsProvider", context, provider);
     }
 
     /** Wraps the sender of Near Cache invalidations. */

@@ -31,7 +31,8 @@ class KeptEvictionTest {
                     ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine(),
                     "kept"::equals,
                     HeapLimits.ofThisJvm(1),
-                    grid.meters().counter("evicted by the test"));
+                    grid.meters().counter("evicted by the test"),
+                    partition -> {});
             List<String> keys =
                     IntStream.range(0, 200).mapToObj(Integer::toString).toList();
             List<String> writtenFirst = keys.subList(0, 20);
@@ -41,7 +42,7 @@ class KeptEvictionTest {
                 keys.forEach(key -> map.set(key, "value"));
                 writtenFirst.forEach(map::get);
 
-                eviction.shrink(2, 1);
+                eviction.shrink(new EarlyEviction.Held(2, 0, 0), 1);
 
                 assertThat(writtenFirst).allMatch(key -> map.getEntryView(key) != null);
                 assertThat(keys.stream().filter(key -> map.getEntryView(key) != null))
