@@ -29,6 +29,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
+@SuppressWarnings("this-escape") // JMH's generated subclass overrides nothing.
 public class EnvelopeBenchmark {
 
     private static final int VALUE_BYTES = 200;
