@@ -412,7 +412,9 @@ class TransferTest {
 
         assertThat(out.out()).startsWith("key,value\n");
         assertThat(out.err()).contains("entries");
-        assertThat(remote.shell("grid export kv - 2> /dev/null | grid import kv -")
+        // Other tests leave thousands of entries in kv.
+        grid.grid("put", "documents", "piped", "{}").expect(ExitCode.DONE);
+        assertThat(remote.shell("grid export documents - 2> /dev/null | grid import documents -")
                         .expect(ExitCode.DONE)
                         .out())
                 .contains(" written in ");
