@@ -202,7 +202,7 @@ def test_of_many_entries_the_refused_one_is_missing_and_memory_agrees_with_the_s
     entries[bad] = 5
     with pytest.raises(HazelcastError) as refused:
         kv.put_all(entries)
-    assert GridError.read(refused.value).key == bad
+    assert f"put of key '{bad}'" in str(refused.value)
 
     # Each partition goes its own way: only what shares the refused key's partition may be missing.
     rows = shards.values("kv", entries)
@@ -256,7 +256,7 @@ def _assert_refused(error: HazelcastError, bad: BadValue, key: str, shards: Shar
     said = GridError.read(error)
     assert (said.outcome, said.code, said.verb, said.key) == ("REFUSED", bad.code, "put", key)
     assert bad.story in said.story
-    assert "Nothing was stored." in said.story
+    assert "Nothing was stored" in said.story
     _assert_place(said, bad.map, key, shards)
 
 

@@ -8,7 +8,7 @@ from typing import Any, Callable, Dict
 import pytest
 import throughline
 from throughline.operation import Operation, Verb
-from throughline.side_by_side import Call, Pace, answers, failed, outcomes, side_by_side
+from throughline.side_by_side import Call, Pace, all_written, answers, failed, outcomes, side_by_side
 
 PACE = Pace(at_once=64, patience=60)
 
@@ -29,6 +29,18 @@ def test_the_results_come_in_the_order_of_the_calls():
             calls({key: lambda key=key: threads.submit(lambda: -key) for key in range(1000)}), PACE, answers
         )
         assert list(all.result(10).items()) == [(key, -key) for key in range(1000)]
+
+
+def test_writes_are_refused_only_if_none_is_stored():
+    refused = failed(throughline.RefusedError("ROW_LOCKED", "It is locked. Nothing was stored."))
+    unknown = failed(throughline.UnknownOutcomeError("WRITE_TIMEOUT", "No answer came."))
+    assert all_written({"a": ended(1), "b": ended(2)}) == {"a": 1, "b": 2}
+    with pytest.raises(throughline.RefusedError):
+        all_written({"a": refused, "b": refused})
+    with pytest.raises(throughline.UnknownOutcomeError, match=r"INCOMPLETE.*Stored: 'b'. Not stored: 'a'.*locked.$"):
+        all_written({"a": refused, "b": ended(1)})
+    with pytest.raises(throughline.UnknownOutcomeError, match=r"WRITE_TIMEOUT.*Stored: none.*Unknown: 'b'"):
+        all_written({"a": refused, "b": unknown})
 
 
 def test_calls_that_end_at_once_do_not_pile_up():

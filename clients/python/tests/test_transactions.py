@@ -8,7 +8,6 @@ from hazelcast.proxy.map import BlockingMap
 from hazelcast.transaction import ONE_PHASE, TWO_PHASE, Transaction
 
 from conftest import fresh_key
-from grid_errors import GridError
 from memory import await_gone
 from shards import Shards
 
@@ -99,8 +98,8 @@ def test_a_commit_of_a_refused_value_says_so_and_may_store_the_others(
     with pytest.raises(HazelcastError) as refused:
         transaction.commit()
 
-    error = GridError.read(refused.value)
-    assert (error.code, error.key, error.map) == ("VALUE_TYPE", key, "kv")
+    for words in ("[UNKNOWN CALL_INCOMPLETE]", f"Not stored: '{key}' in map 'kv'.", "VALUE_TYPE"):
+        assert words in str(refused.value)
     assert kv.get(key) == "before"
     shards.assert_row("kv", key, "before")
     # Nothing stays locked, and what is read agrees with the shard.

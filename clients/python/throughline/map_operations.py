@@ -30,7 +30,7 @@ from throughline.rows import Column, InvalidRow, K
 from throughline.schema_registration import registering_schemas
 from throughline.serialization import Serialization
 from throughline.settings import MapSettings
-from throughline.side_by_side import Call, answers, failed, outcomes, side_by_side
+from throughline.side_by_side import Call, all_written, answers, failed, outcomes, side_by_side
 from throughline.statements import Kind
 from throughline.stored_values import StoredValues
 from throughline.through_members import ThroughMembers
@@ -102,7 +102,7 @@ class MapOperations(Generic[V]):
     def put_all(self, entries: Mapping[K, V]) -> "Future[Dict[K, ServedBy]]":
         # Every entry is checked before one is sent.
         calls = {key: self._put_call(key, value) for key, value in entries.items()}
-        return side_by_side(calls, self.fallbacks.pace, answers)
+        return side_by_side(calls, self.fallbacks.pace, all_written)
 
     @registering_schemas
     def put_each(self, entries: Mapping[K, V]) -> "Future[Dict[K, Outcome[ServedBy]]]":

@@ -37,10 +37,10 @@ class Operation:
 
 
 def named(verb: Verb, map: str, key: Any) -> str:
-    return f"{verb.value} of key {_shown(key)} in map '{map}'"
+    return f"{verb.value} of key {shown(key)} in map '{map}'"
 
 
-def _shown(key: Any) -> str:
+def shown(key: Any) -> str:
     """The key as an error shows it: on one line, cut when long."""
     try:
         text = str(key)

@@ -56,7 +56,7 @@ class ResilientMap(Generic[V]):
     def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         """Each entry on its own way, side by side; no transaction.
 
-        Ends when all have ended. Raises the first error in the order of the entries; the others may be stored.
+        Ends when all have ended. It is refused only if nothing was stored. Otherwise its error lists the keys.
         """
         return self._operations.put_all(entries).result()
 

@@ -6,15 +6,17 @@ from collections import deque
 from concurrent.futures import Future
 from dataclasses import dataclass
 from functools import partial
-from typing import Callable, Deque, Dict, Generic, Hashable, Optional, Tuple, TypeVar
+from typing import Callable, Deque, Dict, Generic, Hashable, List, Optional, Tuple, TypeVar
 
-from throughline.errors import ThroughlineError
-from throughline.operation import Operation
+from throughline.errors import RefusedError, ThroughlineError, UnknownOutcomeError
+from throughline.operation import Operation, shown
 from throughline.outcomes import Outcome
 
 K = TypeVar("K", bound=Hashable)
 R = TypeVar("R")
 T = TypeVar("T")
+
+_LISTED_KEYS = 100
 
 
 @dataclass(frozen=True)
@@ -51,6 +53,30 @@ def side_by_side(calls: Dict[K, Call[R]], pace: Pace, end: Callable[[Dict[K, "Fu
 def answers(ended: Dict[K, "Future[R]"]) -> Dict[K, R]:
     """Raises the first of the errors, in the order of the calls."""
     return {key: future.result() for key, future in ended.items()}
+
+
+def all_written(ended: Dict[K, "Future[R]"]) -> Dict[K, R]:
+    """As answers, for writes. The call is refused only if none of them was stored."""
+    errors = {key: error for key, future in ended.items() if (error := future.exception()) is not None}
+    refused = [key for key, error in errors.items() if isinstance(error, RefusedError)]
+    if not errors or len(ended) in (1, len(refused)):
+        return answers(ended)
+    unknown = [key for key, error in errors.items() if not isinstance(error, RefusedError)]
+    cause = errors[(unknown or refused)[0]]
+    if not isinstance(cause, ThroughlineError):
+        raise cause
+    raise UnknownOutcomeError(
+        cause.code if unknown or cause.code == "OVERLOADED" else "CALL_INCOMPLETE",
+        f"put_all is incomplete. Stored: {_listed([key for key in ended if key not in errors])}."
+        f" Not stored: {_listed(refused)}. Unknown: {_listed(unknown)}. What is stored stays stored."
+        " Read the unknown keys, and then complete or undo the change."
+        f" The cause: {cause.code}, {cause.story.replace(' Nothing was stored.', '')}",
+    ) from cause
+
+
+def _listed(keys: List[K]) -> str:
+    more = f" and {len(keys) - _LISTED_KEYS} more" if len(keys) > _LISTED_KEYS else ""
+    return ", ".join(map(shown, keys[:_LISTED_KEYS])) + more if keys else "none"
 
 
 def outcomes(ended: Dict[K, "Future[R]"]) -> Dict[K, Outcome[R]]:

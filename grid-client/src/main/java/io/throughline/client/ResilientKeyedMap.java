@@ -13,9 +13,13 @@ import io.throughline.mapstore.direct.DirectRead;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
 import io.throughline.mapstore.hazelcast.access.NearCopies;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.KeyOutcomes;
+import io.throughline.mapstore.row.RowOperation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -153,8 +157,9 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     /**
-     * As many puts side by side, each with its own fallback. Not one transaction: where some fail, the others are written, and
-     * the first failure is thrown with the others suppressed.
+     * As many puts side by side, each with its own fallback. Not one transaction: where some fail, the others are written.
+     * The call is refused only if nothing was stored. Otherwise an {@link UnknownOutcomeException} lists the keys by their outcome, and has
+     * their failures as suppressed exceptions.
      *
      * @return where each was served, in the order of the entries
      */
@@ -303,7 +308,31 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private CompletableFuture<Map<K, ServedBy>> startPutAll(Map<K, ? extends V> entries) {
         SideBySide<K, ServedBy> puts = new SideBySide<>(fallbacks);
         entries.forEach((key, value) -> add(puts, key, value)); // every entry is checked before one is sent
-        return all(puts.start());
+        Map<K, CompletableFuture<ServedBy>> started = puts.start();
+        return all(started).exceptionally(first -> {
+            throw errorOfAll(started);
+        });
+    }
+
+    private static <K> RuntimeException errorOfAll(Map<K, CompletableFuture<ServedBy>> ended) {
+        KeyOutcomes outcomes = new KeyOutcomes();
+        List<RuntimeException> failures = new ArrayList<>();
+        ended.forEach((key, put) -> {
+            String shown = RowOperation.shown(String.valueOf(key));
+            try {
+                join(put);
+                outcomes.stored(shown);
+            } catch (RuntimeException failure) {
+                outcomes.failed(shown, failure);
+                failures.add(failure);
+            }
+        });
+        if (outcomes.causeSaysAll()) {
+            return failures.get(0);
+        }
+        RuntimeException error = outcomes.incomplete("putAll");
+        failures.forEach(error::addSuppressed);
+        return error;
     }
 
     private CompletableFuture<Map<K, Outcome<ServedBy>>> startPutEach(Map<K, ? extends V> entries) {

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.Tag;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +58,21 @@ class ResilientMapTest {
 
     private Object row(String key) {
         return grid.sqlOf(key).one("SELECT value FROM kv.entries WHERE key = ?", key);
+    }
+
+    @Test
+    void a_put_of_many_entries_that_has_stored_a_part_is_not_refused() {
+        String good = grid.freshKey();
+        String bad = grid.freshKey();
+        grid.sqlOf(bad).update("ALTER TABLE kv.entries ADD CONSTRAINT one_key CHECK (key <> '" + bad + "') NOT VALID");
+        try {
+            assertThatThrownBy(() -> kv.putAll(Map.of(good, "v", bad, "v")))
+                    .isInstanceOf(UnknownOutcomeException.class)
+                    .hasMessageContainingAll("Stored: '" + good + "'.", bad, "DATABASE_REFUSED")
+                    .hasMessageNotContaining("Nothing was stored");
+        } finally {
+            grid.sqlOf(bad).update("ALTER TABLE kv.entries DROP CONSTRAINT one_key");
+        }
     }
 
     @Test

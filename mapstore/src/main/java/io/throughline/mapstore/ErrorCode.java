@@ -55,7 +55,7 @@ public enum ErrorCode {
     WHOLE_MAP_REFUSED,
     /** The answer to a call on a whole map does not fit into a member's heap. */
     ANSWER_TOO_LARGE,
-    /** A call that writes to a whole map has stopped after it may have changed some entries. */
+    /** A call that writes several keys has stopped after it may have changed some entries. */
     CALL_INCOMPLETE,
     /** The map can't keep this time to live or max-idle time, because of its {@code entry-ttl}. */
     EXPIRY_UNSUPPORTED,

@@ -1,6 +1,7 @@
 package io.throughline.member.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
@@ -118,7 +119,8 @@ class PutAllTest {
         Map<String, Object> entries = entries("new");
         entries.put(keys.get(0), 42);
 
-        assertThat(Refusal.of(() -> kv.putAll(entries)).key()).isEqualTo(keys.get(0));
+        assertThatThrownBy(() -> kv.putAll(entries))
+                .hasMessageContainingAll("VALUE_TYPE", "put of key '" + keys.get(0) + "'");
 
         assertThat(inMemory()).isEqualTo(rows.values("kv", keys));
     }

@@ -167,7 +167,9 @@ class RefusedValuesTest {
         assertThat(refusal.map()).isEqualTo(bad.map());
         assertThat(refusal.partition()).isEqualTo(rows.partition(key));
         assertThat(refusal.shard()).isEqualTo(rows.shardOf(key));
-        assertThat(refusal.story()).contains(bad.story()).contains("Nothing was stored. Correct the key or the value.");
+        assertThat(refusal.story())
+                .contains(bad.story())
+                .containsPattern("Nothing was stored( in this partition)?. Correct the key or the value.");
     }
 
     @Test
@@ -177,7 +179,7 @@ class RefusedValuesTest {
                 Stream.generate(grid::freshKey).limit(200).collect(Collectors.toMap(fresh -> fresh, fresh -> "v"));
         entries.put(key, 42);
 
-        assertThat(Refusal.of(() -> kv.putAll(entries)).key()).isEqualTo(key);
+        assertThatThrownBy(() -> kv.putAll(entries)).hasMessageContainingAll("VALUE_TYPE", "put of key '" + key + "'");
 
         List<String> elsewhere = entries.keySet().stream()
                 .filter(other -> rows.partition(other) != rows.partition(key))

@@ -1,6 +1,7 @@
 package io.throughline.member.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -271,7 +272,7 @@ class TransactionsTest {
         rows.assertRow("kv", key, "free again");
     }
 
-    /** A commit isn't atomic over keys: each is stored by itself, and the first that fails is what the caller hears. */
+    /** A commit isn't atomic over keys: each is stored by itself, and the caller hears what became of each. */
     @ParameterizedTest
     @EnumSource(TransactionType.class)
     void a_commit_of_a_refused_value_says_so_and_may_store_the_others(TransactionType type) {
@@ -283,10 +284,10 @@ class TransactionsTest {
         others.subList(0, 2).forEach(other -> map.set(other, "after"));
         map.set(key, 42);
         others.subList(2, 4).forEach(other -> map.set(other, "after"));
-        Refusal refusal = Refusal.of(transaction::commitTransaction);
 
-        assertThat(refusal.code()).isEqualTo("VALUE_TYPE");
-        assertThat(refusal.key()).isEqualTo(key);
+        assertThatThrownBy(transaction::commitTransaction)
+                .hasMessageContainingAll(
+                        "[UNKNOWN CALL_INCOMPLETE]", "Not stored: '" + key + "' in map 'kv'.", "VALUE_TYPE");
         assertThat(kv.get(key)).isEqualTo("before");
         rows.assertRow("kv", key, "before");
         // Nothing stays locked, and what is read agrees with the shard.

@@ -79,6 +79,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Holds a transaction's lock from the arrival of the request until the commit is stored.",
             "The lock does not keep other writers out. Use get, set, replace and remove instead of transactions."),
+    COMMIT_OUTCOMES(
+            Kind.CORRECTION,
+            LackedBy.ENTERPRISE,
+            "Makes a failed commit say which keys it has stored, also in XA and its recovery.",
+            "A commit that has stored a part can be called refused, and an XA commit hides its failures. Do not use XA."),
     PROCESSOR_VALUES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
@@ -186,8 +191,8 @@ public enum Patch {
     WHOLE_MAP_CALLS(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,
-            "Lets size, queries, iterators and clear see all rows.",
-            "The setting whole-map-calls has no effect on the member's own IMap, so those calls see memory only."),
+            "Lets size, queries, iterators and clear see all rows, and merges the errors of several partitions.",
+            "The setting whole-map-calls has no effect on the member's own IMap, so those calls see memory only. A refused call on several keys may have stored a part."),
     GET_COUNTS(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,

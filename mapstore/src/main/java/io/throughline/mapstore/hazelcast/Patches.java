@@ -17,6 +17,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.correction.Commits;
 import io.throughline.mapstore.hazelcast.correction.JoinCheck;
 import io.throughline.mapstore.hazelcast.correction.MergeFilter;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
@@ -195,6 +196,7 @@ public final class Patches implements AutoCloseable {
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
                 OF_STORE_EXECUTOR);
+        states.install(() -> Commits.putInto(hooks(), engine, config), Patch.COMMIT_OUTCOMES);
         states.install(PrematureDelete::link, Patch.CONDITIONAL_REMOVE);
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
         judgeSettings(settings);

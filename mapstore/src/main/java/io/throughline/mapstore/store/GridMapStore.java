@@ -186,7 +186,7 @@ public final class GridMapStore
             Verb verb = value == null ? Verb.REMOVE : Verb.PUT;
             writes.add(key, () -> pending(verb, key, value, map().partitionOf(key)));
         });
-        writes.end();
+        writes.end(map().table().keyType()::print);
         return rows;
     }
 
@@ -212,7 +212,7 @@ public final class GridMapStore
                 writes.add(key, () -> pending(Verb.REMOVE, key, null, partition));
             }
         }
-        writes.end();
+        writes.end(map().table().keyType()::print);
     }
 
     /** Returns what {@link #await} does. */

@@ -1,15 +1,17 @@
 package io.throughline.mapstore.store;
 
-import com.hazelcast.core.IndeterminateOperationStateException;
+import com.hazelcast.spi.exception.RetryableException;
+import io.throughline.mapstore.internal.KeyOutcomes;
+import io.throughline.mapstore.row.RowOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes of one call, sent without waiting for each, so that they share commits. After the first that fails none is sent any more.
@@ -33,7 +35,8 @@ final class WritesTogether<W> {
     private final Map<Object, W> underWay = new LinkedHashMap<>();
     private long bytes;
     private final List<Object> written = new ArrayList<>();
-    private @Nullable RuntimeException failure;
+    private final List<Object> unsent = new ArrayList<>();
+    private final Map<Object, RuntimeException> failures = new LinkedHashMap<>();
 
     /**
      * @param await evicts by itself what may be written or not
@@ -58,7 +61,8 @@ final class WritesTogether<W> {
         if (underWay.size() == atATime || bytes >= BYTES_AT_A_TIME) {
             awaitAll();
         }
-        if (failure != null) {
+        if (!failures.isEmpty()) {
+            unsent.add(key);
             return;
         }
         try {
@@ -67,20 +71,21 @@ final class WritesTogether<W> {
             underWay.put(key, next);
             bytes += weigh.applyAsLong(next);
         } catch (RuntimeException refused) {
-            failed(refused);
+            failures.put(key, refused);
         }
     }
 
     /**
      * Returns when all are written.
      *
-     * @throws RuntimeException if one is not
+     * @param print prints a key for an error
+     * @throws RuntimeException if one is not, with a message that is true of all of them
      */
-    void end() {
+    void end(Function<Object, String> print) {
         awaitAll();
-        if (failure != null) {
+        if (!failures.isEmpty()) {
             written.forEach(evict);
-            throw failure;
+            throw error(print.andThen(RowOperation::shown));
         }
     }
 
@@ -90,17 +95,21 @@ final class WritesTogether<W> {
                 await.accept(write, key);
                 written.add(key);
             } catch (RuntimeException notWritten) {
-                failed(notWritten);
+                failures.put(key, notWritten);
             }
         });
         underWay.clear();
         bytes = 0;
     }
 
-    /** What may be stored or not must not look like what is refused. */
-    private void failed(RuntimeException now) {
-        if (failure == null || now instanceof IndeterminateOperationStateException) {
-            failure = now;
-        }
+    private RuntimeException error(Function<Object, String> show) {
+        KeyOutcomes outcomes = new KeyOutcomes();
+        written.forEach(key -> outcomes.stored(show.apply(key)));
+        failures.forEach((key, failure) -> outcomes.failed(show.apply(key), failure));
+        unsent.forEach(key -> outcomes.notStored(show.apply(key)));
+        // After a retryable error, the partition's new owner gets all of the writes again.
+        return outcomes.causeSaysAll() || outcomes.cause() instanceof RetryableException
+                ? (RuntimeException) outcomes.cause()
+                : ClientErrors.of(outcomes.incomplete("the call's part in one partition"));
     }
 }

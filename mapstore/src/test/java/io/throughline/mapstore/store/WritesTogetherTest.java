@@ -43,9 +43,10 @@ class WritesTogetherTest {
 
     @Test
     void after_one_that_fails_none_is_sent_and_what_is_written_is_evicted() {
-        failures.put(3, new HazelcastException("refused"));
+        failures.put(3, new HazelcastException("[REFUSED ROW_LOCKED] refused"));
 
-        assertThatThrownBy(() -> store(10 * FEW)).hasMessage("refused");
+        assertThatThrownBy(() -> store(10 * FEW))
+                .hasMessageContainingAll("[UNKNOWN CALL_INCOMPLETE]", "Not stored: '3', '32',", "ROW_LOCKED, refused");
 
         assertThat(stored).contains(0, 1, 2, 4).hasSizeLessThan(5 * FEW);
         assertThat(evicted).isEqualTo(stored);
@@ -53,10 +54,12 @@ class WritesTogetherTest {
 
     @Test
     void what_is_unknown_is_said_rather_than_what_is_refused() {
-        failures.put(3, new HazelcastException("refused"));
+        failures.put(3, new HazelcastException("[REFUSED ROW_LOCKED] refused"));
         failures.put(4, new IndeterminateOperationStateException("unknown"));
 
-        assertThatThrownBy(() -> store(FEW)).hasMessage("unknown");
+        assertThatThrownBy(() -> store(FEW))
+                .hasMessageContaining("Not stored: '3'. Unknown: '4'.")
+                .hasMessageEndingWith("unknown");
     }
 
     @Test
@@ -73,7 +76,7 @@ class WritesTogetherTest {
         WritesTogether<Object> writes =
                 new WritesTogether<>(this::send, this::await, evicted::add, write -> bytesOfEach, true);
         IntStream.range(0, entries).forEach(key -> writes.add(key, () -> make(key)));
-        writes.end();
+        writes.end(String::valueOf);
     }
 
     private Object make(Object key) {

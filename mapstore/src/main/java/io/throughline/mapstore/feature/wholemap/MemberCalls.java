@@ -22,6 +22,7 @@ import com.hazelcast.projection.Projection;
 import com.hazelcast.query.PartitionPredicate;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.impl.predicates.PredicateUtils;
+import com.hazelcast.spi.impl.InternalCompletableFuture;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code IMap} that a member gives to the application in which it is embedded, for a map that is written through. */
 @SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast's query classes use raw types.
@@ -47,7 +49,11 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
     static void putInto(
-            MapHooks hooks, NodeEngineImpl engine, java.util.function.Predicate<String> maps, StoredCalls calls)
+            MapHooks hooks,
+            NodeEngineImpl engine,
+            java.util.function.Predicate<String> maps,
+            StoredCalls calls,
+            PartitionCalls partitions)
             throws ReflectiveOperationException {
         MapService service = engine.getService(MapService.SERVICE_NAME);
         hooks.wrapProxies(hazelcasts -> new RemoteService() {
@@ -57,8 +63,10 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
                 if (!maps.test(name)) {
                     return checked;
                 }
-                MemberCalls<?, ?> own = new MemberCalls<>(name, service, engine, calls);
-                return checked instanceof NearCachedMapProxyImpl ? new NearCachedMemberCalls<>(own, engine) : own;
+                MemberCalls<?, ?> own = partitions.watch(new MemberCalls<>(name, service, engine, calls));
+                return checked instanceof NearCachedMapProxyImpl
+                        ? partitions.watch(new NearCachedMemberCalls<>(own, engine))
+                        : own;
             }
 
             @Override
@@ -98,6 +106,12 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
     @Override
     protected QueryEngine getMapQueryEngine() {
         return new StoredQueryEngine(calls, super.getMapQueryEngine());
+    }
+
+    @Override
+    protected void putAllInternal(
+            Map<? extends K, ? extends V> entries, @Nullable InternalCompletableFuture<Void> result, boolean load) {
+        PartitionCalls.putAll(this, result, sent -> super.putAllInternal(entries, sent, load));
     }
 
     @Override

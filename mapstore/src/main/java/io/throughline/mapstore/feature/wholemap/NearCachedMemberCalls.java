@@ -7,10 +7,12 @@ import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
 import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.projection.Projection;
 import com.hazelcast.query.Predicate;
+import com.hazelcast.spi.impl.InternalCompletableFuture;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A member's {@code IMap} with a Near Cache. It leaves each call on the whole map to a {@link MemberCalls}, which it cannot extend. */
 @SuppressWarnings("rawtypes") // Hazelcast's query classes use raw types.
@@ -45,6 +47,12 @@ final class NearCachedMemberCalls<K, V> extends NearCachedMapProxyImpl<K, V> {
     @Override
     protected QueryEngine getMapQueryEngine() {
         return wholeMap.getMapQueryEngine();
+    }
+
+    @Override
+    protected void putAllInternal(
+            Map<? extends K, ? extends V> entries, @Nullable InternalCompletableFuture<Void> result, boolean load) {
+        PartitionCalls.putAll(this, result, sent -> super.putAllInternal(entries, sent, load));
     }
 
     @Override

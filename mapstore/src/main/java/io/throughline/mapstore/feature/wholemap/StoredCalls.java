@@ -98,9 +98,17 @@ public final class StoredCalls implements Feature {
     public void install() {
         patches.installBeforeJoin(Patch.WHOLE_MAP_CALLS, hooks -> {
             hooks.context().wrapQueriesOfTransactions(hazelcasts -> new StoredQueryEngine(this, hazelcasts));
-            MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this);
+            PartitionCalls partitions = new PartitionCalls(engine, this::isWritable);
+            MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions);
+            hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
         });
+    }
+
+    private boolean isWritable(String name) {
+        return config.map(name)
+                .filter(map -> !tables.get(map, Table::of).isReadOnly())
+                .isPresent();
     }
 
     /** Returns whether a call is left to Hazelcast, which sees memory only. */

@@ -28,6 +28,7 @@ import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.hazelcast.shared.ClearKeys;
 import io.throughline.mapstore.internal.CodedMessage;
+import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.row.Key;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,6 +88,7 @@ final class StoredWrites {
     void executeFor(int partition, EntryProcessor processor) {
         ShardScanner shard = rows.shardLedBy(partition);
         if (shard != null) {
+            begun.set(true); // The client has sent the same call for the other shards.
             explain(() -> onShard(shard, processor, Search.ofAll(false), answers -> {}));
         }
     }
@@ -181,9 +183,7 @@ final class StoredWrites {
             if (!begun.get() || !isOfGrid(failure) || rows.table().isReadOnly()) {
                 throw ExceptionUtil.rethrow(failure);
             }
-            String cause = CodedMessage.of(failure)
-                    .map(coded -> coded.code() + ", " + coded.story())
-                    .orElseGet(failure::toString);
+            String cause = KeyOutcomes.quote(failure);
             throw new UnknownOutcomeException(
                     ErrorCode.CALL_INCOMPLETE,
                     "a call that writes to all of map '" + map

@@ -7,6 +7,7 @@ import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.MultipleEntryOpSteps;
+import com.hazelcast.map.impl.operation.steps.PartitionWideEntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
@@ -35,7 +36,8 @@ final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Ope
             RemoveIfSameOpSteps.ON_DELETE,
             EntryOpSteps.ON_STORE,
             EntryOpSteps.ON_DELETE,
-            MultipleEntryOpSteps.STORE_OR_DELETE);
+            MultipleEntryOpSteps.STORE_OR_DELETE,
+            PartitionWideEntryOpSteps.STORE_OR_DELETE);
 
     private final MapOperation operation;
     private final State state;
@@ -76,7 +78,7 @@ final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Ope
     private @Nullable HazelcastException unknownOutcome() {
         StoreArguments arguments = StoreArguments.of(operation.getMapContainer());
         HazelcastException error = null;
-        for (Data key : state.getKey() == null ? state.getKeys() : List.of(state.getKey())) {
+        for (Data key : state.getKey() == null ? Corrections.changedKeys(state) : List.of(state.getKey())) {
             error = StoreErrors.of(operation).movedAfterStore(StoreErrors.Call.of(operation), arguments.key(key));
         }
         return error;

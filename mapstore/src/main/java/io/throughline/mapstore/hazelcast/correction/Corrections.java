@@ -9,7 +9,6 @@ import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MergeOperation;
 import com.hazelcast.map.impl.operation.MultipleEntryOperation;
-import com.hazelcast.map.impl.operation.MultipleEntryWithPredicateOperation;
 import com.hazelcast.map.impl.operation.PartitionWideEntryOperation;
 import com.hazelcast.map.impl.operation.PutAllOperation;
 import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
@@ -75,17 +74,11 @@ final class Corrections {
         if (state.getEntryProcessor() instanceof ClearKeys) {
             return copying(state, Clearing::keys, Clearing::inPlaceOf);
         }
-        if (operation instanceof MultipleEntryWithPredicateOperation
-                && !(state.getEntryProcessor() instanceof EntryRemovingProcessor)) {
-            Route once = AtMostOnce.of(state);
-            Route held = new HeldValues();
+        if (operation instanceof MultipleEntryOperation || operation instanceof PartitionWideEntryOperation) {
+            Route once =
+                    state.getEntryProcessor() instanceof EntryRemovingProcessor ? step -> step : AtMostOnce.of(state);
+            Route held = operation instanceof MultipleEntryOperation ? new HeldValues() : step -> step;
             return copying(state, Corrections::changedKeys, step -> held.inPlaceOf(once.inPlaceOf(step)));
-        }
-        if (operation instanceof MultipleEntryOperation) {
-            return copying(state, Corrections::changedKeys, new HeldValues());
-        }
-        if (operation instanceof PartitionWideEntryOperation) {
-            return copying(state, Corrections::changedKeys, step -> step);
         }
         if (operation instanceof SetTtlOperation) {
             return copying(state, end -> List.of(end.getKey()), Corrections::stepOfSetTtl);
@@ -147,7 +140,7 @@ final class Corrections {
         return state.getOperator().getEventType() == null ? List.of() : List.of(state.getKey());
     }
 
-    private static List<Data> changedKeys(State state) {
+    static List<Data> changedKeys(State state) {
         return Stream.concat(state.getToStore().stream(), state.getToRemove().stream())
                 .map(State::getKey)
                 .toList();

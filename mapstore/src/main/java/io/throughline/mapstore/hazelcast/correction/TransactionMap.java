@@ -1,17 +1,30 @@
 package io.throughline.mapstore.hazelcast.correction;
 
+import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.services.TransactionalService;
+import com.hazelcast.internal.util.IterationType;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.query.Query;
 import com.hazelcast.map.impl.query.QueryEngine;
+import com.hazelcast.map.impl.query.QueryResult;
+import com.hazelcast.map.impl.query.Target;
 import com.hazelcast.map.impl.tx.TransactionalMapProxy;
+import com.hazelcast.query.PagingPredicate;
+import com.hazelcast.query.Predicates;
+import com.hazelcast.query.impl.CachedQueryEntry;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.transaction.TransactionNotActiveException;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalObject;
 import com.hazelcast.transaction.impl.Transaction;
+import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A map as a transaction sees it. Of what the transaction itself has written, Hazelcast's own (5.7.0) compares the wrong value in {@code
@@ -35,6 +48,7 @@ public final class TransactionMap extends TransactionalMapProxy {
      */
     public static void putInto(Hooks hooks, NodeEngineImpl engine, Predicate<String> maps)
             throws ReflectiveOperationException {
+        CallHooks.link();
         hooks.maps().wrapTransactions(hazelcasts -> new TransactionalService() {
             @Override
             @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
@@ -84,7 +98,43 @@ public final class TransactionMap extends TransactionalMapProxy {
     @Override
     public int size() {
         return mapServiceContext.getQueryEngine(name) instanceof RowQueries queries && queries.readsRows(name)
-                ? keySet().size()
+                ? keys(Predicates.alwaysTrue()).size()
                 : super.size();
+    }
+
+    /** Hazelcast's own compares a member's keys by {@code equals}, and keeps a key whose new value no longer matches. */
+    @Override
+    @SuppressWarnings("rawtypes") // as Hazelcast declares it
+    public Set keySet(com.hazelcast.query.Predicate predicate) {
+        Objects.requireNonNull(predicate, "The predicate must not be null.");
+        if (predicate instanceof PagingPredicate) {
+            throw new IllegalArgumentException("A transaction does not support paging predicates.");
+        }
+        return keys(predicate).stream().map(this::toObjectIfNeeded).collect(Collectors.toSet());
+    }
+
+    private Set<Data> keys(com.hazelcast.query.Predicate<?, ?> predicate) {
+        if (tx.getState() != Transaction.State.ACTIVE) {
+            throw new TransactionNotActiveException("The transaction is not active.");
+        }
+        Query query = Query.of()
+                .mapName(name)
+                .predicate(predicate)
+                .iterationType(IterationType.KEY)
+                .build();
+        QueryResult committed = mapServiceContext.getQueryEngine(name).execute(query, Target.ALL_NODES);
+        Set<Data> keys = new HashSet<>();
+        committed.forEach(row -> keys.add(row.getKey()));
+        for (Data key : CallHooks.writtenKeys(this)) {
+            Object value = get(key);
+            if (value != null
+                    && predicate.apply(new CachedQueryEntry<>(ss, key, value, mapServiceContext.getExtractors(name)))) {
+                keys.add(key);
+            } else {
+                keys.remove(key);
+            }
+        }
+        incrementOtherOperationsStat();
+        return keys;
     }
 }

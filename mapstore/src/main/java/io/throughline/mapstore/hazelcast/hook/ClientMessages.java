@@ -22,6 +22,10 @@ public final class ClientMessages {
     public enum Stage {
         /** Puts the heap's gate on the connection of a client that logs in. */
         HEAP_GATE,
+        /** Finishes the XA branches of other connections. */
+        XA_BRANCHES,
+        /** Corrects the errors of calls that write to several partitions. */
+        PARTITION_WRITES,
         /** Answers calls on a whole map from its rows. */
         WHOLE_MAP_CALLS
     }
