@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction;
 
+import com.hazelcast.internal.locksupport.operations.UnlockBackupOperation;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.services.ServiceNamespace;
 import com.hazelcast.internal.services.ServiceNamespaceAware;
@@ -69,6 +70,17 @@ final class Backups {
                     store.getName(), absent, EntryRemovingProcessor.ENTRY_REMOVING_PROCESSOR));
         }
         return backups;
+    }
+
+    /**
+     * Releases the lock that a transaction's prepare has taken on the backups. A commit that fails sends them nothing else, and they would
+     * not acknowledge the next transaction's prepare.
+     */
+    static void unlock(State commit) {
+        MapOperation operation = commit.getOperation();
+        Operation unlock = new UnlockBackupOperation(
+                operation.getServiceNamespace(), commit.getKey(), commit.getThreadId(), commit.getOwnerUuid(), true);
+        UtilSteps.getPartitionOperationRunner(commit).sendBackupsAndResponse(Carrier.unanswered(operation, unlock));
     }
 
     /** Returns the backup operation that Hazelcast would send. */

@@ -168,12 +168,17 @@ final class TransactionLocks {
             return;
         }
         State holder = reservations.remove(operation);
+        boolean isCommit = false;
         if (commit != null && commit.getOperation() == operation) {
+            isCommit = true;
             holder = isSentAgain(commit) ? null : commit;
             commit = null;
         }
         if (holder != null) {
             store.unlock(holder.getKey(), holder.getOwnerUuid(), holder.getThreadId(), operation.getCallId());
+            if (isCommit && holder.getThrowable() != null && !store.isLocked(holder.getKey())) {
+                Backups.unlock(holder);
+            }
         }
         if (operation instanceof TxnLockAndGetOperation) {
             // It may have been woken itself and be running inside Hazelcast's loop over the waiting operations. That
