@@ -85,7 +85,8 @@ class RefusedKeysTest {
             assertThat(refusal.shard()).isEqualTo(shard);
             assertThat(refusal.story())
                     .contains(bad.story())
-                    .containsPattern("Nothing was (read or )?stored( in this partition)?. Correct the key or the value.");
+                    .containsPattern(
+                            "Nothing was (read or )?stored( in this partition)?. Correct the key or the value.");
         }
         assertThat(rows.count("kv")).isEqualTo(before);
     }

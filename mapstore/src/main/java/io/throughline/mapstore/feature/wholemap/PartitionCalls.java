@@ -16,12 +16,14 @@ import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.impl.EntryRemovingProcessor;
+import com.hazelcast.map.impl.operation.ClearOperation;
 import com.hazelcast.map.impl.operation.ClearOperationFactory;
 import com.hazelcast.map.impl.operation.PutAllPartitionAwareOperationFactory;
 import com.hazelcast.map.impl.proxy.MapProxyImpl;
 import com.hazelcast.spi.impl.InternalCompletableFuture;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationexecutor.impl.PartitionOperationThread;
+import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
@@ -100,8 +102,9 @@ final class PartitionCalls implements ClientMessages.Link {
                 factory instanceof OperationFactoryWrapper wrapper ? wrapper.getOperationFactory() : factory;
         Object processor = CallHooks.processorOf(plain);
         boolean puts = plain instanceof PutAllPartitionAwareOperationFactory;
-        boolean idempotent =
-                puts || plain instanceof ClearOperationFactory || processor instanceof EntryRemovingProcessor;
+        boolean clears = plain instanceof ClearOperationFactory
+                || (plain instanceof BinaryOperationFactory && plain.createOperation() instanceof ClearOperation);
+        boolean idempotent = puts || clears || processor instanceof EntryRemovingProcessor;
         boolean writes = idempotent || (processor != null && !(processor instanceof ReadOnly));
         // Hazelcast refuses such a call on a partition thread.
         if (!writes || !writable.test(map) || Thread.currentThread() instanceof PartitionOperationThread) {

@@ -83,8 +83,12 @@ class SeveralKeysTest {
                 """) + "write: {timeout: 6s}\n");
         client = grid.newClient();
         near = Partitions.neighbourOf(client, "bad");
-        boolean onFirst = grid.member(0).getPartitionService().getPartition("bad").getOwner().localMember();
- far = grid.keyOn(grid.member(onFirst ? 1 : 0), Partitions.SHARD);
+        boolean onFirst = grid.member(0)
+                .getPartitionService()
+                .getPartition("bad")
+                .getOwner()
+                .localMember();
+        far = grid.keyOn(grid.member(onFirst ? 1 : 0), Partitions.SHARD);
         onShards("""
                 CREATE FUNCTION kv.judge() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                   IF OLD.key = 'bad' THEN RAISE check_violation; END IF;
