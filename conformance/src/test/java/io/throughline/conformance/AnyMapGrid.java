@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A grid with two real shards that stores every map, and in which nothing times out while the tests run. */
 final class AnyMapGrid implements AutoCloseable {
@@ -20,8 +21,18 @@ final class AnyMapGrid implements AutoCloseable {
     private final Cluster cluster;
 
     AnyMapGrid() throws IOException {
+        this("", config -> {});
+    }
+
+    /**
+     * @param more further lines of throughline.yaml
+     * @param change to each member's settings of Hazelcast
+     */
+    AnyMapGrid(String more, Consumer<Config> change) throws IOException {
         // With "members: 1" there is no majority to lose, which a stalled machine would otherwise do after 4 s.
-        Path file = Files.writeString(folder.resolve("throughline.yaml"), """
+        Path file = Files.writeString(
+                folder.resolve("throughline.yaml"),
+                """
                 members: 1
                 partitions: %d
                 database: {password-file: %s}
@@ -38,13 +49,16 @@ final class AnyMapGrid implements AutoCloseable {
                 read: {timeout: 600s}
                 fallback: {direct-timeout: 600s}
                 """.formatted(
-                        Cluster.PARTITIONS,
-                        shards.secrets().application(),
-                        shards.secrets().owner(),
-                        String.join("\", \"", shards.hosts("shard-1")),
-                        String.join("\", \"", shards.hosts("shard-2"))));
-        cluster = new Cluster(
-                AnyMapGrid::settings, config -> Throughline.open(file).join(config));
+                                        Cluster.PARTITIONS,
+                                        shards.secrets().application(),
+                                        shards.secrets().owner(),
+                                        String.join("\", \"", shards.hosts("shard-1")),
+                                        String.join("\", \"", shards.hosts("shard-2")))
+                        + more);
+        cluster = new Cluster(AnyMapGrid::settings, config -> {
+            change.accept(config);
+            return Throughline.open(file).join(config);
+        });
     }
 
     /** The shipped hazelcast.yaml, with its time to live of 5 s for every map. */
@@ -52,6 +66,10 @@ final class AnyMapGrid implements AutoCloseable {
         Config config = Config.loadFromString(HazelcastYaml.forMembers(members));
         config.getMapConfigs().clear();
         return config.addMapConfig(new MapConfig("*").setBackupCount(2).setTimeToLiveSeconds(5));
+    }
+
+    LocalShards shards() {
+        return shards;
     }
 
     Cluster cluster() {

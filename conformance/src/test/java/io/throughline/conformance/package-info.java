@@ -1,4 +1,4 @@
-/** Runs Hazelcast's own client map tests and Guava's suite for a concurrent map against a grid, and against stock members as the control. */
+/** Runs Hazelcast's client map tests, Guava's suite for a concurrent map, and random calls against a grid, and against stock members as the control. */
 @NullMarked
 package io.throughline.conformance;
 

@@ -1,0 +1,232 @@
+package io.throughline.conformance;
+
+import static java.util.stream.Collectors.joining;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import com.hazelcast.config.IndexType;
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.core.EntryView;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.serialization.impl.HeapData;
+import com.hazelcast.map.IMap;
+import com.hazelcast.spi.impl.SerializationServiceSupport;
+import io.throughline.localpostgres.Shard;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.random.RandomGenerator;
+import javax.transaction.xa.XAException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one seed of the differential test on a map of its own, and fails at the first difference. */
+final class Scenario {
+
+    private static final int CALLS = 80;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private record Side(HazelcastInstance hazelcast, IMap<Object, Object> map, EventLog events) {}
+
+    private final long seed;
+    private final RandomGenerator random;
+    private final Setup setup;
+    private final List<Object> keys;
+    private final AnyMapGrid servers;
+    private final Side stock;
+    private final Side grid;
+    private final List<RandomCalls.Call<?>> history = new CopyOnWriteArrayList<>();
+
+    /** The keys of what is being compared, whose calls a report lists. Empty means all keys. */
+    private volatile List<Object> compared = List.of();
+
+    Scenario(long seed, Cluster stockMembers, AnyMapGrid servers) {
+        this.seed = seed;
+        this.random = new SplittableRandom(seed);
+        this.setup = Setup.pickedBy(random);
+        this.keys = setup.keys();
+        this.servers = servers;
+        this.stock = sideOf(stockMembers);
+        this.grid = sideOf(servers.cluster());
+    }
+
+    private Side sideOf(Cluster cluster) {
+        HazelcastInstance hazelcast = setup.embedded() ? cluster.member(0) : cluster.client();
+        return new Side(hazelcast, hazelcast.getMap(setup.mapName(seed)), new EventLog());
+    }
+
+    void run() {
+        try {
+            assertTimeoutPreemptively(PATIENCE.multipliedBy(3), () -> {
+                prepare(stock, IntendedDifference.INDEXED_INTERCEPTORS.appliesTo(setup) ? null : setup.index());
+                prepare(grid, setup.index());
+                compareAnswers();
+                compareRows();
+                compareEvents();
+            });
+        } catch (Exception | AssertionError failure) {
+            throw new AssertionError(report(failure), failure);
+        } finally {
+            stock.map().destroy();
+            grid.map().destroy();
+        }
+    }
+
+    private void prepare(Side side, @Nullable IndexType index) {
+        setup.interceptor().addTo(side.map(), setup.values());
+        if (index != null) {
+            side.map().addIndex(index, setup.values().attribute());
+        }
+        side.map().addEntryListener(side.events(), true);
+    }
+
+    private void compareAnswers() throws XAException {
+        RandomCalls calls = new RandomCalls(random, setup, keys, stock.map());
+        for (int made = 0; made < CALLS; made++) {
+            if (random.nextBoolean()) {
+                noted(calls.eviction()).action().on(grid.map());
+            }
+            RandomCalls.Call<HazelcastInstance> call = noted(calls.next());
+            compare("answers to " + call.text(), call.answerOf(stock.hazelcast()), call.answerOf(grid.hazelcast()));
+        }
+    }
+
+    private <T> RandomCalls.Call<T> noted(RandomCalls.Call<T> call) {
+        history.add(call);
+        compared = call.keys();
+        return call;
+    }
+
+    private void compareRows() throws SQLException {
+        Map<String, String> rows = readRows();
+        for (Object key : keys) {
+            compared = List.of(key);
+            EntryView<Object, Object> entry = stock.map().getEntryView(key);
+            compare(
+                    "final entries",
+                    entry == null ? null : describeRow(entry.getValue(), entry.getExpirationTime() != Long.MAX_VALUE),
+                    rows.remove(Values.describe(key)));
+        }
+        compared = List.of();
+        compare("entries of other keys", Map.of(), rows);
+    }
+
+    /** Reads the rows with SQL of its own, so that a mistake in the grid's reading cannot hide one in its writing. */
+    private Map<String, String> readRows() throws SQLException {
+        Map<String, String> rows = new HashMap<>();
+        String sql = "SELECT * FROM " + setup.table().schema() + ".entries WHERE map = ? AND value IS NOT NULL";
+        for (Shard shard : servers.shards().shards()) {
+            try (Connection connection = servers.shards().connect(shard.primary());
+                    PreparedStatement query = connection.prepareStatement(sql)) {
+                query.setString(1, grid.map().getName());
+                ResultSet row = query.executeQuery();
+                while (row.next()) {
+                    Object key = row.getObject("key");
+                    rows.merge(
+                            Values.describe(key instanceof byte[] bytes ? deserialize(bytes) : key),
+                            describeRow(
+                                    valueOf(row), setup.table().rowsExpire() && row.getObject("expires_at") != null),
+                            (one, other) -> one + " and " + other);
+                }
+            }
+        }
+        return rows;
+    }
+
+    private Object valueOf(ResultSet row) throws SQLException {
+        if (!setup.table().valueFormat().equals("any")) {
+            return row.getObject("value");
+        }
+        // The column has a version byte in front and a checksum behind. Hazelcast expects a partition hash in front.
+        byte[] column = row.getBytes("value");
+        return deserialize(ByteBuffer.allocate(column.length - 1)
+                .putInt(0)
+                .put(column, 1, column.length - 5)
+                .array());
+    }
+
+    private Object deserialize(byte[] bytes) {
+        return ((SerializationServiceSupport) grid.hazelcast())
+                .getSerializationService()
+                .toObject(new HeapData(bytes));
+    }
+
+    private String describeRow(Object value, boolean expires) {
+        return Values.describe(value) + (expires && setup.table().rowsExpire() ? ", which expires" : "");
+    }
+
+    private void compareEvents() {
+        var patiently =
+                await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE);
+        for (Object key : keys) {
+            compared = List.of(key);
+            stock.map().put(key, setup.values().of(EventLog.LAST));
+            grid.map().put(key, setup.values().of(EventLog.LAST));
+            patiently
+                    .alias("the last event")
+                    .until(() -> stock.events().isComplete(key) && grid.events().isComplete(key));
+            compareEventsOf(key);
+        }
+        compared = List.of();
+        patiently.untilAsserted(() -> compare(
+                "sums of the cleared events",
+                stock.events().clearedEntries(),
+                grid.events().clearedEntries()));
+    }
+
+    /** Both lists end with the last event, so they differ before the shorter one ends. */
+    private void compareEventsOf(Object key) {
+        boolean blind = IntendedDifference.BLIND_WRITES.appliesTo(setup);
+        int next = 0;
+        for (EventLog.Event expected : stock.events().of(key)) {
+            EventLog.Event heard = grid.events().of(key).get(next);
+            if (blind && expected.isOfDelete() && heard.type() != EntryEventType.REMOVED) {
+                continue;
+            }
+            next++;
+            boolean tellsLess = blind && expected.isMarked(EventLog.BY_SET) && heard.type() == EntryEventType.ADDED;
+            boolean tellsMore = IntendedDifference.FULLER_EVENTS.appliesTo(setup)
+                    && (expected.isOfDelete() || expected.isMarked(EventLog.BY_TRY_PUT));
+            if (tellsLess || tellsMore) {
+                compare("values of event " + next, expected.value(), heard.value());
+            } else {
+                compare("contents of event " + next, expected, heard);
+            }
+        }
+    }
+
+    /** Only the first lines count, because the wording of an exception may differ. */
+    private static void compare(String what, @Nullable Object onStock, @Nullable Object onGrid) {
+        if (!String.valueOf(onStock)
+                .lines()
+                .findFirst()
+                .equals(String.valueOf(onGrid).lines().findFirst())) {
+            throw new AssertionError("The " + what + " differ.\n  stock: " + onStock + "\n  grid:  " + onGrid);
+        }
+    }
+
+    private String report(Throwable failure) {
+        String calls = history.stream()
+                .filter(call ->
+                        compared.isEmpty() || call.keys().isEmpty() || !Collections.disjoint(call.keys(), compared))
+                .map(RandomCalls.Call::text)
+                .collect(joining("\n  "));
+        return """
+                Seed %1$d: %2$s
+                %3$s
+                To repeat it: mvn test -Pslow -pl conformance -am -Dtest=DifferentialTest \
+                -Dsurefire.failIfNoSpecifiedTests=false -Ddifferential.seed=%1$d
+                The calls on %4$s, of which only the grid got evict, evictAll and setTtl with 1 ms:
+                  %5$s
+                """.formatted(
+                seed, failure.getMessage(), setup, compared.isEmpty() ? "all keys" : Values.describe(compared), calls);
+    }
+}

@@ -1,0 +1,168 @@
+package io.throughline.conformance;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.config.IndexType;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.partition.PartitionAware;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The features that meet in one scenario of the differential test. */
+record Setup(
+        Table table,
+        Values values,
+        Memory memory,
+        Interceptor interceptor,
+        @Nullable IndexType index,
+        Transactions transactions,
+        boolean embedded) {
+
+    enum Memory {
+        BINARY,
+        OBJECT,
+        READ_BACKUPS
+    }
+
+    enum Transactions {
+        NONE,
+        ONE_PHASE,
+        TWO_PHASE,
+        XA
+    }
+
+    /** A pattern of throughline.yaml. Each scenario has a map of its own in the pattern's table. */
+    record Table(String keyFormat, String valueFormat, String settings) {
+
+        String schema() {
+            return keyFormat + "_" + valueFormat;
+        }
+
+        boolean rowsExpire() {
+            return settings.equals(EXPIRING);
+        }
+
+        /** Members refuse OBJECT for any and keep-for. With OBJECT, Hazelcast finds no two arrays equal. */
+        boolean allowsObjects() {
+            return !schema().contains("any") && !settings.equals(KEPT) && !valueFormat.equals("binary");
+        }
+    }
+
+    private record Colocated(int id) implements PartitionAware<String>, Serializable {
+        @Override
+        public String getPartitionKey() {
+            return "together";
+        }
+    }
+
+    private static final String PLAIN = "entry-ttl: memory";
+    private static final String EXPIRING = "entry-ttl: row";
+    private static final String KEPT = PLAIN + ", outside-writes: seen-at-once, keep-for: 1h";
+    private static final String REFRESHED = PLAIN + ", refresh-ahead: 0.5";
+
+    /** Each table takes time to create, so these are only some of the combinations. */
+    private static final List<Table> TABLES = List.of(
+            new Table("text", "text", PLAIN),
+            new Table("text", "json", EXPIRING),
+            new Table("long", "json", REFRESHED),
+            new Table("long", "any", KEPT),
+            new Table("integer", "binary", PLAIN),
+            new Table("uuid", "json", KEPT),
+            new Table("uuid", "any", EXPIRING),
+            new Table("any", "text", EXPIRING),
+            new Table("any", "any", PLAIN));
+
+    /** With this few keys, calls often meet on a key and in a partition. */
+    private static final int KEYS = 8;
+
+    static Setup pickedBy(RandomGenerator random) {
+        Table table = TABLES.get(random.nextInt(TABLES.size()));
+        Values values = switch (table.valueFormat()) {
+            case "text" -> Values.STRING;
+            case "json" -> Values.JSON;
+            case "binary" -> Values.BYTES;
+            default -> pick(random, Values.values());
+        };
+        Interceptor interceptor = random.nextInt(4) == 0 ? Interceptor.NONE : pick(random, Interceptor.values());
+        Memory memory = pick(random, Memory.values());
+        // Hazelcast reads a backup without interceptGet, so its answer would depend on which member owns the key.
+        if ((memory == Memory.OBJECT && !table.allowsObjects())
+                || (memory == Memory.READ_BACKUPS && interceptor == Interceptor.BRACKETS)) {
+            memory = Memory.BINARY;
+        }
+        IndexType index = random.nextBoolean() ? IndexType.HASH : IndexType.SORTED;
+        return new Setup(
+                table,
+                values,
+                memory,
+                interceptor,
+                values != Values.BYTES && random.nextBoolean() ? index : null,
+                pick(random, Transactions.values()),
+                random.nextBoolean());
+    }
+
+    private static <T> T pick(RandomGenerator random, T[] choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    /** Returns the section "maps" of throughline.yaml. */
+    static String declarations() {
+        return TABLES.stream()
+                .map(table -> "  %1$s-*: {schema: %1$s, key-format: %2$s, value-format: %3$s, %4$s}\n"
+                        .formatted(table.schema(), table.keyFormat(), table.valueFormat(), table.settings()))
+                .collect(joining("", "maps:\n", ""));
+    }
+
+    /** Only the grid reads backups. That must change no answer, so it shows a backup that has missed a write. */
+    static void addMapSettings(Config gridMember) {
+        MapConfig usual = Objects.requireNonNull(gridMember.getMapConfigs().get("*"));
+        for (Table table : TABLES) {
+            gridMember.addMapConfig(new MapConfig(usual)
+                    .setName(prefix(table, Memory.READ_BACKUPS) + "*")
+                    .setReadBackupData(true));
+        }
+        addObjectMaps(gridMember, usual);
+    }
+
+    static void addObjectMaps(Config member, MapConfig usual) {
+        for (Table table : TABLES) {
+            if (table.allowsObjects()) {
+                member.addMapConfig(new MapConfig(usual)
+                        .setName(prefix(table, Memory.OBJECT) + "*")
+                        .setInMemoryFormat(InMemoryFormat.OBJECT));
+            }
+        }
+    }
+
+    private static String prefix(Table table, Memory memory) {
+        return table.schema() + "-" + memory + "-";
+    }
+
+    String mapName(long seed) {
+        return prefix(table, memory) + seed;
+    }
+
+    List<Object> keys() {
+        return IntStream.range(0, KEYS).mapToObj(this::key).toList();
+    }
+
+    private Object key(int number) {
+        return switch (table.keyFormat()) {
+            case "text" -> "k" + number;
+            case "long" -> Long.valueOf(number - 2L);
+            case "integer" -> Integer.valueOf(number - 2);
+            case "uuid" -> new UUID(-number, number);
+            default ->
+                List.of(("k" + number).getBytes(UTF_8), new Colocated(number), number, "k" + number)
+                        .get(number % 4);
+        };
+    }
+}
