@@ -19,7 +19,10 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,6 +80,22 @@ class AtMostOnceTest {
         assertUnknown(whileThePartitionMoves(() -> kv.replace(key, "x", "y")));
 
         assertThat(refusals.count() - before).isEqualTo(1);
+    }
+
+    @Test
+    void a_processor_on_several_keys_is_not_applied_twice() throws Exception {
+        assertUnknown(whileThePartitionMoves(
+                () -> kv.executeOnKeys(Set.of(key), entry -> entry.setValue(entry.getValue() + "!"))));
+
+        assertThat(rows()).containsExactly("x!");
+    }
+
+    @Test
+    void a_put_of_many_entries_is_repeated() throws Exception {
+        whileThePartitionMoves(Executors.callable(() -> kv.putAll(Map.of(key, "y"))))
+                .get(30, SECONDS);
+
+        assertThat(kv.get(key)).isEqualTo("y");
     }
 
     @Test
