@@ -9,6 +9,7 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.workload.KeyGroups;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -36,18 +37,19 @@ final class Recorder {
                         action,
                         answer.invoked(),
                         answer.completed(),
-                        answer.outcome())));
+                        answer.outcomeOf(key))));
         direct.set(first, operations.size(), answer.direct());
         List<Operation> recorded = List.copyOf(operations.subList(first, operations.size()));
         if (answer.outcome() != AnswerKind.OK) {
-            noteFailure(recorded.get(0), answer.error());
+            noteFailure(recorded, answer.error());
         }
         return recorded;
     }
 
-    private void noteFailure(Operation operation, String error) {
+    private void noteFailure(List<Operation> call, String error) {
+        Operation operation = call.get(0);
         failures.merge(code(error), 1, Integer::sum);
-        if (!isExpected(operation, error)) {
+        if (call.stream().noneMatch(each -> isExpected(each, error))) {
             firstErrors.computeIfAbsent(
                     code(error),
                     code -> "operation %d on key %s (%s): %s"
@@ -56,7 +58,15 @@ final class Recorder {
     }
 
     private static boolean isExpected(Operation operation, String error) {
+        if (error.startsWith("UNKNOWN PARTITION_MOVED") && KeyGroups.meetsDestroy(operation.key())) {
+            return true;
+        }
         if (operation.action() instanceof Action.Put put && put.violatesConstraint()) {
+            if (operation.call().commits()
+                    && operation.outcome() != AnswerKind.REFUSED
+                    && !error.contains("has moved lately")) {
+                return false; // A commit must say that this key is not stored.
+            }
             // The outcome is unknown if the partition has just moved, or if an earlier try got no answer.
             return error.contains("DATABASE_REFUSED");
         }
@@ -64,7 +74,7 @@ final class Recorder {
                 || (operation.kind() == ClientKind.STRATEGY && error.startsWith("REFUSED "));
     }
 
-    /** The first failure of each kind, without the refusals of invalid puts and of a client with a partitioning strategy. */
+    /** The first failure of each kind, without those that invalid puts, a partitioning strategy or a destroy explain. */
     synchronized List<String> firstErrors() {
         return List.copyOf(firstErrors.values());
     }

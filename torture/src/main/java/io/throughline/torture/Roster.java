@@ -14,6 +14,7 @@ import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.torture.clients.CallsByMap;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.InvalidationLoss;
 import io.throughline.torture.clients.LocalClient;
 import io.throughline.torture.clients.MapCalls;
@@ -65,6 +66,10 @@ final class Roster {
         };
     }
 
+    InterceptorClient openInterceptorClient() {
+        return new InterceptorClient(connect(config(), false), children.values());
+    }
+
     /** The numbers of the clients so far that have a Near Cache, in ascending order. */
     List<Integer> nearCached() {
         return List.copyOf(nearCached);
@@ -82,7 +87,7 @@ final class Roster {
         if (!nearCache) {
             return HazelcastClient.newHazelcastClient(config);
         }
-        for (MapName map : MapName.values()) {
+        for (MapName map : MapName.nearCached()) {
             NearCaches.enable(config, map.text());
         }
         HazelcastInstance client = HazelcastClient.newHazelcastClient(config);

@@ -2,6 +2,7 @@ package io.throughline.torture;
 
 import io.throughline.localpostgres.Progress;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.KeyedSeat;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
@@ -26,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One run: a grid of its own, clients, faults, and the look at every node at the end. The grid is ended in order however the run
@@ -74,24 +76,29 @@ final class TortureRun {
 
     private Evidence on(TortureGrid grid) throws InterruptedException {
         RunClock clock = RunClock.begin();
-        try (FeedWatch feed = new FeedWatch(grid)) {
+        ValueTexts values = ValueTexts.of(plan.formats().values(), plan.clients());
+        Roster roster = new Roster(
+                grid, clock, new Children(plan.python(), plan.folder().path(), values));
+        try (FeedWatch feed = new FeedWatch(grid);
+                InterceptorClient interceptor = roster.openInterceptorClient()) {
+            Supplier<List<String>> health = () -> ailments(grid, interceptor);
             if (plan.keepFor()) {
                 feed.start();
             }
-            Roster roster = openClients(grid, clock);
-            awaitWell(grid);
+            openClients(roster, clock);
+            awaitWell(health);
             crew.start();
-            Optional<Nemesis> nemesis = nemesis(grid, clock);
+            Optional<Nemesis> nemesis = nemesis(grid, health, clock);
             List<String> ailments;
             if (nemesis.isPresent()) {
                 workUnderFaults(clock, nemesis.get());
                 say.accept("No more faults; waiting until the grid is well …");
-                ailments = awaitWell(grid);
+                ailments = awaitWell(health);
                 // What clients do on a grid that is well again is checked as well.
                 TimeUnit.SECONDS.sleep(AFTERWARDS_SECONDS);
             } else {
                 work(clock, () -> true);
-                ailments = awaitWell(grid);
+                ailments = awaitWell(health);
             }
             List<String> unanswered = endClients();
             say.accept("Reading the rows of every node …");
@@ -114,8 +121,14 @@ final class TortureRun {
         }
     }
 
+    /** Hazelcast forgets an interceptor when all members restart, so the grid is well only when it has been added again. */
+    private static List<String> ailments(TortureGrid grid, InterceptorClient interceptor) {
+        List<String> ailments = grid.ailments();
+        return ailments.isEmpty() ? interceptor.add() : ailments;
+    }
+
     /** Empty in a run without faults. */
-    private Optional<Nemesis> nemesis(TortureGrid grid, RunClock clock) {
+    private Optional<Nemesis> nemesis(TortureGrid grid, Supplier<List<String>> health, RunClock clock) {
         if (plan.faults().isEmpty()) {
             return Optional.empty();
         }
@@ -123,7 +136,7 @@ final class TortureRun {
                 new Schedule(plan.seed(), plan.faults()),
                 plan.once() ? plan.faults().size() : Integer.MAX_VALUE,
                 Faults.of(grid, plan.faults(), MapName.KV.text(), keys, clock::now),
-                grid::ailments,
+                health,
                 RECOVERY,
                 clock::now,
                 line -> say.accept(seconds(clock) + line)));
@@ -133,10 +146,7 @@ final class TortureRun {
         return String.format(Locale.ROOT, "%6.1f s  ", clock.now() / 1e9);
     }
 
-    private Roster openClients(TortureGrid grid, RunClock clock) {
-        ValueTexts values = ValueTexts.of(plan.formats().values(), plan.clients());
-        Roster roster = new Roster(
-                grid, clock, new Children(plan.python(), plan.folder().path(), values));
+    private void openClients(Roster roster, RunClock clock) {
         for (int index = 0; index < plan.clients().size(); index++) {
             ClientKind kind = plan.clients().get(index);
             say.accept("Opening a client: " + kind.name().toLowerCase(Locale.ROOT) + " …");
@@ -148,7 +158,6 @@ final class TortureRun {
             }
             crew.add(kind.name(), seat, workers);
         }
-        return roster;
     }
 
     /** What is under way gets its outcome first. */
@@ -186,12 +195,12 @@ final class TortureRun {
     }
 
     /** What is not well even so; empty where all is. */
-    private static List<String> awaitWell(TortureGrid grid) throws InterruptedException {
+    private static List<String> awaitWell(Supplier<List<String>> health) throws InterruptedException {
         long deadline = System.nanoTime() + LAST_RECOVERY.toNanos();
-        List<String> ailments = grid.ailments();
+        List<String> ailments = health.get();
         while (!ailments.isEmpty() && System.nanoTime() - deadline < 0) {
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-            ailments = grid.ailments();
+            ailments = health.get();
         }
         return ailments;
     }

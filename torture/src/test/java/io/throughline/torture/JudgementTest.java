@@ -11,6 +11,7 @@ import io.throughline.torture.grid.NodeRows;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.Masks;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
@@ -136,5 +137,22 @@ final class JudgementTest {
         assertThat(judged(twice, List.of(kill), rows).verdict()).isEqualTo(Verdict.GOOD);
         assertThat(judged(twice, List.of(before), rows).verdict()).isEqualTo(Verdict.VIOLATED);
         assertThat(judged(twice, List.of(failover), rows).verdict()).isEqualTo(Verdict.VIOLATED);
+    }
+
+    /** Judges a put of "v" at second 10, and a later get and a row that both show the given text. */
+    private static Verdict afterFault(FaultName fault, long ended, String seen) {
+        return judged(
+                        List.of(operation(0, new Action.Put("v"), 10, 11), operation(1, new Action.Get(seen), 20, 21)),
+                        List.of(new Nemesis.Unrest(Set.of(fault), 0, ended * SECOND)),
+                        rows(node("shard-1", "a", Map.of("k", Optional.of(seen)))))
+                .verdict();
+    }
+
+    @Test
+    void a_value_may_miss_the_interceptor_only_while_all_members_restart() {
+        assertThat(afterFault(FaultName.RESTART_ALL, 12, Masks.unmask("v"))).isEqualTo(Verdict.GOOD);
+        assertThat(afterFault(FaultName.RESTART_ALL, 12, Masks.unmask("w"))).isEqualTo(Verdict.VIOLATED);
+        assertThat(afterFault(FaultName.RESTART_ALL, 9, Masks.unmask("v"))).isEqualTo(Verdict.VIOLATED);
+        assertThat(afterFault(FaultName.KILL_MEMBER, 12, Masks.unmask("v"))).isEqualTo(Verdict.VIOLATED);
     }
 }

@@ -49,7 +49,6 @@ final class NearCachedReads {
 
     /** Whether this write leaves its own client's copy in place until an invalidation arrives, as a transaction does. */
     static boolean leavesOwnCopy(Operation write, Circumstances circumstances) {
-        return (write.call() == Call.TRANSACTION || write.call() == Call.ONE_PHASE_TRANSACTION)
-                && circumstances.nearCached().test(write);
+        return write.call().commits() && circumstances.nearCached().test(write);
     }
 }

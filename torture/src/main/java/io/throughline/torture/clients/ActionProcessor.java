@@ -24,6 +24,9 @@ record ActionProcessor(Map<String, Action> actions, ValueTexts values)
         String found = ValueTexts.text(entry.getValue());
         if (asked instanceof Action.Get) {
             return new Action.Get(found);
+        } else if (asked instanceof Action.Put put) {
+            entry.setValue(values.value(put.value()));
+            return asked;
         } else if (asked instanceof Action.Remove) {
             entry.setValue(null);
             return asked;

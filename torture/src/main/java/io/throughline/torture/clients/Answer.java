@@ -12,6 +12,28 @@ import java.util.Map;
  * @param completed likewise
  * @param direct whether it was done by the shard itself, or may have been
  * @param error what the client was told, empty where all went well
+ * @param listed the outcomes of those keys for which the error says more than {@code outcome} does
  */
 public record Answer(
-        Map<String, Action> actions, long invoked, long completed, AnswerKind outcome, boolean direct, String error) {}
+        Map<String, Action> actions,
+        long invoked,
+        long completed,
+        AnswerKind outcome,
+        boolean direct,
+        String error,
+        Map<String, AnswerKind> listed) {
+
+    public Answer(
+            Map<String, Action> actions,
+            long invoked,
+            long completed,
+            AnswerKind outcome,
+            boolean direct,
+            String error) {
+        this(actions, invoked, completed, outcome, direct, error, Map.of());
+    }
+
+    public AnswerKind outcomeOf(String key) {
+        return listed.getOrDefault(key, outcome);
+    }
+}

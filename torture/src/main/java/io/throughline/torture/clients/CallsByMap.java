@@ -4,9 +4,17 @@ import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Request;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
-/** Passes each request to the calls of its map. */
-public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders, GridCalls carts) implements GridCalls {
+/** Passes each request to the calls of its map. The map that gets destroyed is opened anew each time. */
+public record CallsByMap(
+        GridCalls kv,
+        GridCalls timed,
+        GridCalls orders,
+        GridCalls carts,
+        GridCalls masked,
+        Supplier<GridCalls> destroyed)
+        implements GridCalls {
 
     /**
      * @param values those of the maps that have tables of ours
@@ -17,7 +25,9 @@ public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders, GridCa
                 open.apply(MapName.KV.text(), values),
                 open.apply(MapName.TIMED.text(), values),
                 open.apply(MapName.ORDERS.text(), ValueTexts.ORDER),
-                open.apply(MapName.CARTS.text(), values));
+                open.apply(MapName.CARTS.text(), values),
+                open.apply(MapName.MASKED.text(), values),
+                () -> open.apply(MapName.DESTROYED.text(), values));
     }
 
     @Override
@@ -27,6 +37,8 @@ public record CallsByMap(GridCalls kv, GridCalls timed, GridCalls orders, GridCa
             case TIMED -> timed.call(request);
             case ORDERS -> orders.call(request);
             case CARTS -> carts.call(request);
+            case MASKED -> masked.call(request);
+            case DESTROYED -> destroyed.get().call(request);
         };
     }
 

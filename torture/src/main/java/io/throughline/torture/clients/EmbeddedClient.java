@@ -74,7 +74,7 @@ public final class EmbeddedClient {
     }
 
     private static HazelcastInstance joinWithNearCaches(Throughline throughline, Config config, RunClock clock) {
-        for (MapName map : MapName.values()) {
+        for (MapName map : MapName.nearCached()) {
             throughline.nearCache(map.text());
         }
         HazelcastInstance member = throughline.join(config);

@@ -24,10 +24,10 @@ public final class InvalidationLoss {
 
     private InvalidationLoss() {}
 
-    /** @param hazelcast has a Near Cache for each map of the run */
+    /** @param hazelcast has a Near Cache for each of {@link MapName#nearCached} */
     public static void inject(HazelcastInstance hazelcast, RunClock clock) {
         try {
-            for (MapName map : MapName.values()) {
+            for (MapName map : MapName.nearCached()) {
                 RepairingHandler receiver = receiver(hazelcast.getMap(map.text()));
                 Field copies = field(RepairingHandler.class, "nearCache");
                 copies.set(receiver, lossy(copies.get(receiver), clock));

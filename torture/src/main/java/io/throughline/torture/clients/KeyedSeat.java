@@ -1,7 +1,6 @@
 package io.throughline.torture.clients;
 
 import io.throughline.torture.format.KeyTable;
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
 import java.util.LinkedHashMap;
@@ -44,12 +43,13 @@ public record KeyedSeat(Seat seat, KeyTable keys) implements Seat {
                     answer.completed(),
                     answer.outcome(),
                     answer.direct(),
-                    answer.error());
+                    answer.error(),
+                    renamed(ListedKeys.in(answer.error(), answer.actions()), keys::name));
         }
 
-        private static Map<String, Action> renamed(Map<String, Action> actions, UnaryOperator<String> rename) {
-            Map<String, Action> renamed = new LinkedHashMap<>();
-            actions.forEach((key, action) -> renamed.put(rename.apply(key), action));
+        private static <T> Map<String, T> renamed(Map<String, T> byKey, UnaryOperator<String> rename) {
+            Map<String, T> renamed = new LinkedHashMap<>();
+            byKey.forEach((key, value) -> renamed.put(rename.apply(key), value));
             return renamed;
         }
 

@@ -53,10 +53,9 @@ record LockingCalls(HazelcastInstance hazelcast, IMap<Object, Object> map, Value
                                 ? TransactionType.ONE_PHASE
                                 : TransactionType.TWO_PHASE));
         transaction.beginTransaction();
-        Map<String, Action> done = new HashMap<>();
+        Map<String, Action> done;
         try {
-            TransactionalMap<Object, Object> entries = transaction.getMap(map.getName());
-            request.actions().forEach((key, asked) -> done.put(key, write(entries, KeyTexts.key(key), asked)));
+            done = writeAll(transaction, request);
             if (request.call() != Call.ROLLBACK) {
                 transaction.commitTransaction();
                 return done;
@@ -67,6 +66,18 @@ record LockingCalls(HazelcastInstance hazelcast, IMap<Object, Object> map, Value
         }
         transaction.rollbackTransaction();
         done.replaceAll((key, undone) -> new Action.Keep());
+        return done;
+    }
+
+    Map<String, Action> xaTransaction(Request request) {
+        return new XaTransaction(hazelcast.getXAResource(), (int) LEASE_SECONDS)
+                .run(transaction -> writeAll(transaction, request), request.call() == Call.ONE_PHASE_XA_TRANSACTION);
+    }
+
+    private Map<String, Action> writeAll(TransactionContext transaction, Request request) {
+        TransactionalMap<Object, Object> entries = transaction.getMap(map.getName());
+        Map<String, Action> done = new HashMap<>();
+        request.actions().forEach((key, asked) -> done.put(key, write(entries, KeyTexts.key(key), asked)));
         return done;
     }
 

@@ -6,6 +6,8 @@ import com.hazelcast.query.Predicate;
 import io.throughline.torture.format.KeyTexts;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Masks;
 import io.throughline.torture.history.Request;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -73,6 +75,11 @@ public final class MapCalls implements GridCalls {
             case LOCK -> Map.of(name, locking.lock(key, (Action.Swap) action));
             case TRY_LOCK -> Map.of(name, locking.tryLock(key, (Action.Swap) action));
             case TRANSACTION, ONE_PHASE_TRANSACTION, ROLLBACK -> locking.transaction(request);
+            case XA_TRANSACTION, ONE_PHASE_XA_TRANSACTION -> locking.xaTransaction(request);
+            case DESTROY -> {
+                map.destroy();
+                yield request.actions();
+            }
             case SET_TTL -> {
                 map.setTtl(key, 1, TimeUnit.SECONDS);
                 yield request.actions();
@@ -224,6 +231,9 @@ public final class MapCalls implements GridCalls {
     private Map<String, Action> readBackup(Request request) throws InterruptedException, ExecutionException {
         Map<String, String> held =
                 BackupReader.read(hazelcast, map.getName(), request.actions().keySet());
+        if (request.map() == MapName.MASKED) {
+            held.replaceAll((key, stored) -> Masks.unmask(stored));
+        }
         // A backup may lack any entry, so its absence says nothing.
         return forEachKey(
                 request, (key, asked) -> held.containsKey(key) ? new Action.Get(held.get(key)) : new Action.Keep());

@@ -16,8 +16,9 @@ record TimedCalls(GridCalls calls, RunClock clock) {
         } catch (RuntimeException e) {
             long completed = clock.now();
             Optional<CodedMessage> coded = CodedMessage.of(e);
-            boolean refused = request.call().isRefusedAsWhole()
-                    && coded.filter(CodedMessage::refused).isPresent();
+            boolean refused = XaTransaction.isRollback(e)
+                    || (request.call().isRefusedAsWhole()
+                            && coded.filter(CodedMessage::refused).isPresent());
             return new Answer(
                     request.actions(),
                     invoked,

@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.torture.format.RowDecoder;
 import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Masks;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -140,6 +141,7 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
                         values.put(
                                 name,
                                 Optional.ofNullable(decoder.value(rows.getBytes(2), schemas))
+                                        .map(text -> map == MapName.MASKED ? Masks.unmask(text) : text)
                                         .map(String::intern));
                         OffsetDateTime end = rows.getObject(3, OffsetDateTime.class);
                         if (end != null) {

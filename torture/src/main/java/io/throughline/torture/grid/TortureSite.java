@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ final class TortureSite implements MemberSite, AutoCloseable {
               kv: {%1$s%5$s}
               timed: {%1$s, entry-ttl: row, whole-map-calls: stored}
               orders: {table: %3$s, shard: %4$s, value-format: json%5$s}
+              masked: {%1$s%5$s}
+              destroyed: {%1$s%5$s}
               "cart*": {%1$s, schema: carts%5$s}
             read: {from: %2$s}
             """;
@@ -81,7 +84,9 @@ final class TortureSite implements MemberSite, AutoCloseable {
                 .replace("\n  network:\n", "\n  network:\n" + networkSettings)
                 .replace(
                         "\n    blobs: *written-through\n",
-                        "\n    timed: *written-through\n    orders: *written-through\n    \"cart*\": *written-through\n")
+                        Stream.of("timed", "orders", "masked", "destroyed", "\"cart*\"")
+                                .map(map -> "    " + map + ": *written-through\n")
+                                .collect(Collectors.joining("", "\n", "")))
                 .replaceFirst(
                         "(?<=\n {6}time-to-live-seconds: )\\d+",
                         Long.toString(needs.ttl().toSeconds()));

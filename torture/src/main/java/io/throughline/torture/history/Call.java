@@ -6,21 +6,25 @@ public enum Call {
     SINGLE("", true),
     GET_ALL("getAll", false),
     PUT_ALL("putAll", false),
-    REMOVE_ALL("removeAll", false),
+    REMOVE_ALL("removeAll", true),
     EXECUTE_ON_KEY("executeOnKey", true),
-    EXECUTE_ON_KEYS("executeOnKeys", false),
-    EXECUTE_ON_ENTRIES("executeOnEntries", false),
+    EXECUTE_ON_KEYS("executeOnKeys", true),
+    EXECUTE_ON_ENTRIES("executeOnEntries", true),
     COMPUTE("compute", true),
     MERGE("merge", true),
     /** {@code lock}, {@code get}, {@code set} and {@code unlock}. */
     LOCK("lock", false),
     TRY_LOCK("tryLock", false),
-    TRANSACTION("transaction", false),
-    ONE_PHASE_TRANSACTION("one-phase transaction", false),
+    TRANSACTION("transaction", true),
+    ONE_PHASE_TRANSACTION("one-phase transaction", true),
+    XA_TRANSACTION("XA transaction", true),
+    ONE_PHASE_XA_TRANSACTION("one-phase XA transaction", true),
     /** A transaction that writes and is rolled back. */
     ROLLBACK("rollback", false),
     SET_TTL("setTtl", true),
     EVICT("evict", true),
+    /** Destroys the whole map, which keeps its rows. */
+    DESTROY("destroy", true),
     /** Reads the memory of the backup that would take the key's partition over. */
     READ_BACKUP("backup", false),
     SIZE("size", false),
@@ -42,9 +46,16 @@ public enum Call {
         return text;
     }
 
-    /** Whether a refusal proves that nothing was stored. A call with several keys or steps may have stored some of them. */
+    /** Whether a refusal proves that nothing was stored. The other calls may have stored some of their keys or steps. */
     public boolean isRefusedAsWhole() {
         return refusedAsWhole;
+    }
+
+    public boolean commits() {
+        return this == TRANSACTION
+                || this == ONE_PHASE_TRANSACTION
+                || this == XA_TRANSACTION
+                || this == ONE_PHASE_XA_TRANSACTION;
     }
 
     /** Whether it reads the rows of a whole map. */

@@ -1,6 +1,8 @@
 package io.throughline.torture.history;
 
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** The maps of the tortured grid. They use different SQL, so a run covers all of them. */
 public enum MapName {
@@ -11,7 +13,16 @@ public enum MapName {
     /** Stands in front of a user's own table. Its formats are the same in every run. */
     ORDERS,
     /** Is declared only by a pattern, so its table has the column {@code map}. */
-    CARTS;
+    CARTS,
+    /** Has an interceptor, which stores each value with a {@linkplain Masks mask}. */
+    MASKED,
+    /** Is destroyed again and again while it is in use. */
+    DESTROYED;
+
+    /** The maps that can have a Near Cache for a whole run. {@code destroy} would replace it. */
+    public static Set<MapName> nearCached() {
+        return EnumSet.complementOf(EnumSet.of(DESTROYED));
+    }
 
     /** The name of the map. A map with a table of ours has it in the schema of that name. */
     public String text() {

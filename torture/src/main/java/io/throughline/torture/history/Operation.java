@@ -6,7 +6,7 @@ package io.throughline.torture.history;
  * @param id where it stands in the history, from 0
  * @param client number of the client that ran it; a resilient client runs one operation at a time on a key
  * @param kind what kind of client it is, and so what is promised to it
- * @param call the call that carried it; the operations of one call have the same times and the same outcome
+ * @param call the call that carried it; the operations of one call have the same times
  * @param invoked when it began: ns since the run began, on a clock that all processes share
  * @param completed when the client knew its outcome, at least {@code invoked}; of one without an answer, when it was given up
  */

@@ -70,9 +70,49 @@ final class CallMix {
             one(10, Call.EXECUTE_ON_KEY, Verb.SWAP),
             many(10, Call.EXECUTE_ON_KEYS, Verb.SWAP));
 
+    /** XA transactions, beside the writes that have to wait for them. */
+    static final CallMix XA = new CallMix(
+            3,
+            one(30, Call.SINGLE, Verb.GET, Verb.GET, Verb.SWAP),
+            many(40, Call.XA_TRANSACTION, Verb.SWAP, Verb.SWAP, Verb.PUT, Verb.REMOVE),
+            many(20, Call.ONE_PHASE_XA_TRANSACTION, Verb.SWAP, Verb.SWAP, Verb.PUT, Verb.REMOVE),
+            one(10, Call.EVICT, Verb.KEEP));
+
+    /** Calls with many keys, of which the table's constraint rejects some. */
+    static final CallMix REJECTED = new CallMix(
+            3,
+            many(30, Call.GET_ALL, Verb.GET),
+            many(10, Call.PUT_ALL, Verb.PUT, Verb.PUT, Verb.INVALID),
+            many(10, Call.EXECUTE_ON_KEYS, Verb.PUT, Verb.REMOVE, Verb.INVALID),
+            many(10, Call.TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE, Verb.INVALID),
+            many(10, Call.ONE_PHASE_TRANSACTION, Verb.PUT, Verb.PUT, Verb.INVALID),
+            many(10, Call.XA_TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE, Verb.INVALID),
+            many(10, Call.ONE_PHASE_XA_TRANSACTION, Verb.PUT, Verb.PUT, Verb.INVALID),
+            one(10, Call.EVICT, Verb.KEEP));
+
+    /** For a map with an interceptor. Hazelcast's {@code put} and {@code replace} work with the stored form, so they are left out. */
+    static final CallMix MASKED = new CallMix(
+            4,
+            one(25, Call.SINGLE, Verb.GET, Verb.PUT, Verb.CREATE, Verb.REMOVE),
+            many(15, Call.GET_ALL, Verb.GET),
+            many(15, Call.PUT_ALL, Verb.PUT),
+            one(10, Call.EXECUTE_ON_KEY, Verb.GET, Verb.SWAP),
+            many(20, Call.EXECUTE_ON_KEYS, Verb.GET, Verb.GET, Verb.SWAP, Verb.REMOVE),
+            many(5, Call.TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE),
+            one(10, Call.EVICT, Verb.KEEP));
+
+    /** Increments of few keys, so that a {@code destroy} meets some that wait for each other. */
+    static final CallMix DESTROYED = new CallMix(
+            2,
+            one(15, Call.SINGLE, Verb.GET),
+            one(50, Call.EXECUTE_ON_KEY, Verb.INCREMENT),
+            many(27, Call.EXECUTE_ON_KEYS, Verb.INCREMENT),
+            one(8, Call.DESTROY, Verb.KEEP));
+
     private enum Verb {
         GET,
         PUT,
+        INVALID,
         REMOVE,
         CREATE,
         SWAP,
@@ -83,6 +123,7 @@ final class CallMix {
             return switch (this) {
                 case GET -> new Action.Get(null);
                 case PUT -> new Action.Put(fresh.get());
+                case INVALID -> new Action.Put(Action.Put.INVALID + fresh.get());
                 case REMOVE -> new Action.Remove();
                 case CREATE -> new Action.ReplaceIfSame(null, fresh.get(), false);
                 case SWAP -> new Action.Swap(null, fresh.get());

@@ -21,7 +21,24 @@ public final class KeyGroups {
     /** Spreads successive groups over the partitions of all shards. */
     private static final int STRIDE = 101;
 
+    /** The groups of the map that gets destroyed. No other group has their numbers. */
+    private static final List<Integer> DESTROYED = List.of(100, 101, 102, 103);
+
     private KeyGroups() {}
+
+    /** As {@link #at}, for the map that gets destroyed. */
+    static int destroyedAt(long now) {
+        return DESTROYED.get((int) (now / TURN_NANOS % DESTROYED.size()));
+    }
+
+    /**
+     * Whether a key shares its partition with the map that gets destroyed. Hazelcast may then copy the partition to its backups, and treats it
+     * as moving meanwhile (5.7.0, {@code PartitionReplicaSyncRequestOffloadable}).
+     */
+    public static boolean meetsDestroy(String key) {
+        int partition = KeyPartition.of(key, PARTITIONS);
+        return DESTROYED.stream().anyMatch(group -> group * STRIDE % PARTITIONS == partition);
+    }
 
     /**
      * The number of the group whose turn it is.

@@ -131,6 +131,30 @@ enum Turn {
         }
     },
 
+    XA {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.XA.draw(group, random, fresh));
+        }
+    },
+    REJECTED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.REJECTED.draw(group, random, fresh));
+        }
+    },
+    MASKED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.MASKED.draw(group, random, fresh));
+        }
+    },
+    DESTROYED {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.DESTROYED.draw(group, random, fresh));
+        }
+    },
     /** Gets, removes, and writes with or without a time to live. */
     TIMED {
         @Override

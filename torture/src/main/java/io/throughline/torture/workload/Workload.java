@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +44,11 @@ public enum Workload {
     SHARED_PATTERN("pattern-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.CARTS),
     PATTERN_ONCE("pattern-once", Circle.ALL, Turn.ONCE, MapName.CARTS),
     PATTERN_BULK("pattern-bulk", Circle.CACHE, Turn.BULK, MapName.CARTS),
+    XA("xa", Circle.CACHE, Turn.XA),
+    TABLE_REJECTED("table-rejected", Circle.CACHE, Turn.REJECTED, MapName.ORDERS),
+    MASKED_BULK("masked-bulk", Circle.CACHE, Turn.MASKED, MapName.MASKED),
+    SHARED_MASKED("masked-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.MASKED),
+    DESTROYED("destroyed", Circle.CACHE, Turn.DESTROYED, MapName.DESTROYED),
     /** These keys are read often and written rarely, because only an entry that outlasts its time to live can show a missed change. */
     SQL("sql", Circle.SQL, Turn.READ),
     TABLE_SQL("table-sql", Circle.SQL, Turn.READ, MapName.ORDERS);
@@ -66,6 +72,9 @@ public enum Workload {
     private static final int WRITE_EVERY = 300;
 
     private static final long SQL_GENERATION_NANOS = 60_000_000_000L;
+
+    private static final Set<Turn> GROUPED =
+            Set.of(Turn.BULK, Turn.SUM, Turn.LOCKED, Turn.XA, Turn.REJECTED, Turn.MASKED, Turn.DESTROYED);
 
     private enum Circle {
         CACHE,
@@ -137,7 +146,7 @@ public enum Workload {
 
     /** Whether a turn works on a {@linkplain KeyGroups group of keys} that all threads of a client share. */
     public boolean isGrouped() {
-        return turn == Turn.BULK || turn == Turn.SUM || turn == Turn.LOCKED;
+        return GROUPED.contains(turn);
     }
 
     /**
@@ -162,7 +171,7 @@ public enum Workload {
             return TimedKeys.key(prefix, slot, now, random);
         }
         if (isGrouped()) {
-            return lasting(KeyGroups.at(now, ttl), now);
+            return lasting(this == DESTROYED ? KeyGroups.destroyedAt(now) : KeyGroups.at(now, ttl), now);
         }
         return turn == Turn.CLAIM ? claimed(slot, now, random) : lasting(slot, now);
     }

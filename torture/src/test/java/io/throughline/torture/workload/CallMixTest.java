@@ -28,14 +28,14 @@ final class CallMixTest {
 
     @Test
     void every_call_is_made() {
-        assertThat(drawn(CallMix.BULK, CallMix.SUM, CallMix.LOCKED))
+        assertThat(drawn(CallMix.BULK, CallMix.SUM, CallMix.LOCKED, CallMix.XA, CallMix.DESTROYED))
                 .extracting(Request::call)
-                .containsAll(EnumSet.range(Call.SINGLE, Call.EVICT));
+                .containsAll(EnumSet.range(Call.SINGLE, Call.DESTROY));
     }
 
     @Test
     void calls_that_ignore_locks_stay_away_from_keys_that_rely_on_them() {
-        assertThat(drawn(CallMix.LOCKED))
+        assertThat(drawn(CallMix.LOCKED, CallMix.XA))
                 .extracting(Request::call)
                 .doesNotContain(Call.PUT_ALL, Call.REMOVE_ALL, Call.EXECUTE_ON_KEYS, Call.EXECUTE_ON_ENTRIES);
         assertThat(drawn(CallMix.BULK, CallMix.SUM))

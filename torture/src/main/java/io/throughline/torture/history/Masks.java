@@ -1,0 +1,28 @@
+package io.throughline.torture.history;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the interceptor of {@link MapName#MASKED} does to a value. A value that it has missed or has seen twice, in either direction, becomes
+ * a text that no client wrote. Stateless.
+ */
+public final class Masks {
+
+    private static final String MASK = "~";
+    private static final String HAD_NO_MASK = "!";
+
+    private Masks() {}
+
+    public static String mask(String text) {
+        return MASK + text;
+    }
+
+    public static String unmask(String stored) {
+        return stored.startsWith(MASK) ? stored.substring(MASK.length()) : HAD_NO_MASK + stored;
+    }
+
+    /** Returns the text that a client wrote, however often the interceptor has run. */
+    public static @Nullable String bare(@Nullable String text) {
+        return text == null ? null : text.replace(MASK, "").replace(HAD_NO_MASK, "");
+    }
+}
