@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.interceptors;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.impl.InterceptorRegistry;
+import com.hazelcast.map.impl.operation.PostJoinMapOperation;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.row.RowOperation.Verb;
@@ -75,7 +76,7 @@ public final class InterceptedMaps implements Feature {
         };
     }
 
-    /** It does not throw, because a joining member would then skip the interceptors of other maps ({@code PostJoinMapOperation}). */
+    /** A shard that does not answer in time is told later, because the interceptor is in force already. */
     private void tellShards(String map, boolean intercepted) {
         forgotten.remove(map);
         if (intercepted) {
@@ -84,12 +85,21 @@ public final class InterceptedMaps implements Feature {
             marked.remove(map);
         }
         GridMapConfig settings = core.config().map(map).orElseThrow();
-        CompletableFuture.allOf(shards.stream()
-                        .filter(shard -> settings.isOn(shard.name()))
-                        .map(shard -> shard.set(map, intercepted))
-                        .toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, core.config().write().timeout().toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        CompletableFuture<Void> told = CompletableFuture.allOf(shards.stream()
+                .filter(shard -> settings.isOn(shard.name()))
+                .map(shard -> shard.set(map, intercepted))
+                .toArray(CompletableFuture<?>[]::new));
+        if (!isJoining()) {
+            told.completeOnTimeout(null, core.config().write().timeout().toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    /** A joining member gets the interceptors of all maps on one thread. It must not wait, because partitions are already on their way. */
+    private static boolean isJoining() {
+        return StackWalker.getInstance()
+                .walk(frames ->
+                        frames.anyMatch(frame -> frame.getClassName().equals(PostJoinMapOperation.class.getName())));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
@@ -15,6 +16,9 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -125,6 +130,23 @@ class InterceptorsTest {
                 map -> assertThatThrownBy(() -> map.putAll(Map.of("k", envelope(map, -1))))
                         .hasMessageContaining("ATTEMPT_OVERTAKEN"),
                 "(v)");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_joining_member_gets_its_interceptors_while_a_shard_cannot_record_them() throws SQLException {
+        try (Connection other = grid.database().connect("shard-1");
+                Statement statement = other.createStatement()) {
+            statement.execute("BEGIN; SELECT FROM throughline.intercepted_map FOR UPDATE");
+            HazelcastInstance joined = grid.join();
+            grid.awaitSafe();
+            String key = grid.keyOn(joined, "shard-2");
+            maps().forEach(map -> {
+                map.set(key, "new");
+                assertThat(map.values()).contains("(new)");
+            });
+            grid.shutDown(joined);
+        }
     }
 
     private AttemptEnvelope envelope(IMap<String, Object> map, long millisLeft) {
