@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from concurrent.futures import Future
+from itertools import count
 from typing import Any, TypeVar
 
 from hazelcast.future import Future as CacheFuture
@@ -26,6 +27,9 @@ from throughline.timeouts import Timeouts
 R = TypeVar("R")
 
 _CODE = "MAP_INTERCEPTED"
+
+# Other writers can meet a condition just after it has failed, but hardly so many times in a row.
+_TRIES = 30
 
 
 class ThroughMembers:
@@ -58,20 +62,23 @@ class ThroughMembers:
         applied: Decision[Any] = Decision(True, None)
         call = _MemberWrite(route, self._timeouts, write, self._invalidations, applied)
         key, cached = route.operation.key, self._conversions.values.cached
+        tries = count(1)
 
-        def send(evicted: CacheFuture[bool]) -> CacheFuture[Any]:
-            evicted.result()
+        def send(previous: CacheFuture[Any]) -> CacheFuture[Any]:
+            previous.result()
             assert write.value is not None
             expected = None if write.expected is None else cached(write.expected)
             written = self._cache.set_if(key, expected, call.envelope(cached(write.value)), write.ttl_millis)
             return written.continue_with(lambda done: applied if done.result() else self._cache.get(key).continue_with(unmet))
 
-        def unmet(current: CacheFuture[Any]) -> Decision[Any]:
+        def unmet(current: CacheFuture[Any]) -> Decision[Any] | CacheFuture[Any]:
             # Hazelcast's put_if_absent returns the stored form, and its replace compares with that.
-            if write.expected is not None and current.result() == self._conversions.from_column(write.expected):
-                what = "the key reads as the expected value, but Hazelcast compares with the form that the interceptor has stored"
-                raise route.operation.refused(_CODE, what, "Use an entry processor.")
-            return Decision(False, current.result())
+            if current.result() != self._conversions.from_column(write.expected):
+                return Decision(False, current.result())
+            if next(tries) < _TRIES:
+                return send(current)
+            what = "the key reads as the expected value, but Hazelcast compares with the form that the interceptor has stored"
+            raise route.operation.refused(_CODE, what, "Use an entry processor.")
 
         # The row must decide, because memory may not have heard of a direct remove.
         return call.after(begun, lambda: self._cache.evict(key).continue_with(send))

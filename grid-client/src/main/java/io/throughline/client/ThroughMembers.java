@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects objects, Fallbacks fallbacks) {
 
     private static final DirectOutcome APPLIED = new DirectOutcome(true, null);
+
+    /** Other writers can meet a condition just after it has failed, but hardly so many times in a row. */
+    private static final int TRIES = 30;
+
     private static final String WAY_OUT = "Try again when the key's member is well (docs/guides/interceptors.md).";
 
     <V> CompletableFuture<Reading<V>> get(CompletableFuture<Reading<V>> begun, DirectRead read) {
@@ -74,24 +78,25 @@ record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects ob
         // The row must decide, because memory may not have heard of a direct remove.
         map.evict(key);
         long ttl = operation.ttlMillis() == 0 ? -1 : operation.ttlMillis(); // For Hazelcast, -1 is the map's own.
-        boolean applied = expected == null
-                ? map.putIfAbsent(key, envelope, ttl, TimeUnit.MILLISECONDS) == null
-                : map.replace(key, expected, envelope);
-        if (applied) {
-            return APPLIED;
+        for (int tries = 0; tries < TRIES; tries++) {
+            boolean applied = expected == null
+                    ? map.putIfAbsent(key, envelope, ttl, TimeUnit.MILLISECONDS) == null
+                    : map.replace(key, expected, envelope);
+            if (applied) {
+                return APPLIED;
+            }
+            // Hazelcast's putIfAbsent returns the stored form, and its replace compares with that.
+            Object current = cache.get(operation.key()).join();
+            if (!Objects.deepEquals(
+                    expected, objects.fromRow(current, object -> object).join())) {
+                return new DirectOutcome(false, current);
+            }
         }
-        // Hazelcast's putIfAbsent returns the stored form, and its replace compares with that.
-        Object current = cache.get(operation.key()).join();
-        if (expected != null
-                && Objects.deepEquals(
-                        expected, objects.fromRow(current, object -> object).join())) {
-            throw operation.refused(
-                    ErrorCode.MAP_INTERCEPTED,
-                    "the key reads as the expected value, but Hazelcast compares with the form that the interceptor has stored",
-                    "Use an entry processor.",
-                    null);
-        }
-        return new DirectOutcome(false, current);
+        throw operation.refused(
+                ErrorCode.MAP_INTERCEPTED,
+                "the key reads as the expected value, but Hazelcast compares with the form that the interceptor has stored",
+                "Use an entry processor.",
+                null);
     }
 
     private CompletableFuture<DirectOutcome> write(

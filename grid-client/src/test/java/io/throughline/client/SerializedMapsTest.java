@@ -88,6 +88,18 @@ class SerializedMapsTest {
         public void afterRemove(Object value) {}
     }
 
+    /** The first get sees "free", as if another writer had set that value just then. */
+    private static final class BrieflyFree extends Negating {
+        private boolean shown;
+
+        @Override
+        public @Nullable Object interceptGet(@Nullable Object value) {
+            boolean first = !shown;
+            shown = true;
+            return first ? "free" : value;
+        }
+    }
+
     private static final class Watching extends Negating implements ReadOnly {}
 
     /** Turns into the name of the thread that deserializes it. */
@@ -327,6 +339,16 @@ class SerializedMapsTest {
                     shard -> shared.sql(shard, "serialized").update(rename.formatted("hidden", "intercepted_map")));
             with(new Negating(), () -> assertThat(map.get("early").value()).isEqualTo(-1));
         }
+    }
+
+    @Test
+    void an_intercepted_replace_decides_again_if_its_condition_holds_just_after_it_has_failed() {
+        ResilientMap<Object> map = grid.map("intercepted");
+        map.put("seat", "held");
+
+        with(
+                new BrieflyFree(),
+                () -> assertThat(map.replace("seat", "free", "mine")).isEqualTo(new Decision<>(false, "held")));
     }
 
     private void with(MapInterceptor interceptor, Runnable calls) {
