@@ -108,13 +108,14 @@ class PasswordTest {
     /** As in a folder that this user may not enter, which root may always. */
     @Test
     void a_file_that_cannot_be_looked_at_is_not_called_missing() {
-        Path below = settings.passwordFile("pass word", "rw-------").resolve("below");
+        String name = "x".repeat(300);
+        Path tooLong = settings.passwordFile("pass word", "rw-------").resolveSibling(name);
 
         settings.refuses(
-                SHORTEST.replace("throughline.password", "throughline.password/below"),
-                "line 2, database.password-file: " + below
-                        + " can't be read by this user: java.nio.file.FileSystemException: " + below
-                        + ": Not a directory");
+                SHORTEST.replace("throughline.password", name),
+                "line 2, database.password-file: " + tooLong
+                        + " can't be read by this user: java.nio.file.FileSystemException: " + tooLong
+                        + ": File name too long");
     }
 
     @ParameterizedTest

@@ -200,7 +200,8 @@ class WriteThroughTest {
                         .executeOnKeys(
                                 Set.copyOf(keys),
                                 entry -> entry.setValue(entry.getKey().equals(removed) ? null : "new")))
-                .hasMessageContaining("[REFUSED DATABASE_REFUSED]")
+                .hasMessageContaining("[UNKNOWN CALL_INCOMPLETE]")
+                .hasMessageContaining("Stored: '%s'. Not stored: '%s'.", changed, removed)
                 .hasMessageContaining("23503");
 
         assertThat(rows("kv.entries", changed)).containsExactly("new");
