@@ -14,7 +14,6 @@ import io.throughline.mapstore.hazelcast.access.CacheReader;
 import io.throughline.mapstore.hazelcast.access.NearCopies;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.KeyOutcomes;
-import io.throughline.mapstore.row.RowOperation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -318,7 +317,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         KeyOutcomes outcomes = new KeyOutcomes();
         List<RuntimeException> failures = new ArrayList<>();
         ended.forEach((key, put) -> {
-            String shown = RowOperation.shown(String.valueOf(key));
+            String shown = DirectMap.shown(key);
             try {
                 join(put);
                 outcomes.stored(shown);

@@ -2,6 +2,7 @@ package io.throughline.mapstore.direct;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.row.InvalidRowException;
+import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.table.DirectWrite;
@@ -151,5 +152,10 @@ public final class DirectMap {
         }
         int partition = KeyPartition.of(table.keyType(), key, grid.config().partitions());
         return RowAddress.of(verb, table, key, partition, grid.routes().shardOf(table.map(), partition));
+    }
+
+    /** Quotes a key as the errors of its operations do. */
+    public static String shown(Object key) {
+        return RowOperation.shown(String.valueOf(key));
     }
 }

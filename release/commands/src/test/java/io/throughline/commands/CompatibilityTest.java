@@ -150,7 +150,8 @@ class CompatibilityTest {
         Stream<String> fields = Arrays.stream(type.getFields())
                 .map(field -> field.toGenericString().replace(type.getTypeName() + ".", ""));
         return Stream.of(
-                        Stream.of(type.toGenericString()),
+                        // Newer JDKs print "sealed", and JDK 17 does not.
+                        Stream.of(type.toGenericString().replace(" sealed ", " ")),
                         supertypes,
                         Arrays.stream(type.getConstructors()).map(Constructor::toGenericString),
                         methods,
