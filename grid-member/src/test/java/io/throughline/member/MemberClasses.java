@@ -68,9 +68,9 @@ final class MemberClasses {
                 : member.jvmOption("-XX:+RecordDynamicDumpInfo"); // it may be the one whose classes are archived
     }
 
-    /** For all that start after this one. */
+    /** For all that start after this one. On JDK 25.0.3, a JVM that runs on after a dump can crash when it links a lambda. */
     static void archive(MemberProcess first) {
-        if (Files.exists(ARCHIVE)) {
+        if (Files.exists(ARCHIVE) || Runtime.version().feature() > 17) {
             return;
         }
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
