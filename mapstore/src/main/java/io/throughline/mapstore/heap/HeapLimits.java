@@ -18,6 +18,9 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
     /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/operations/sizing.md). */
     private static final int UNCOUNTED_BYTES_OF_ENTRY = 100;
 
+    /** The advice in each refusal of an answer for its size. */
+    public static final String ASK_FOR_LESS = "Ask for fewer keys at a time";
+
     /** What a map takes without its record stores (docs/operations/sizing.md). */
     public static final int BYTES_OF_MAP = 20 << 10;
 

@@ -159,7 +159,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
             refusal = refusalOfPart;
         }
         if (refusal != null) {
-            throw refuse(operation, refusal, "Ask for fewer keys at a time");
+            throw refuse(operation, refusal, HeapLimits.ASK_FOR_LESS);
         }
         return call;
     }
@@ -192,7 +192,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
                     operation,
                     "the messages that the calling member has yet to read from this one exceed "
                             + guard.limits().describe(guard.limits().answers() / 2),
-                    "Ask for fewer keys at a time");
+                    HeapLimits.ASK_FOR_LESS);
         }
     }
 

@@ -132,7 +132,7 @@ final class Outboxes {
                     overloads.refuse(
                             "the answer to this read does not fit: the answers that clients have yet to read from this member exceed "
                                     + limits.describe(limits.answers()),
-                            "Ask for fewer keys at a time"));
+                            HeapLimits.ASK_FOR_LESS));
         }
 
         boolean sendError(long call, HazelcastException error) {

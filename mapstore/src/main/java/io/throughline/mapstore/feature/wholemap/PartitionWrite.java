@@ -12,6 +12,7 @@ import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
 import com.hazelcast.spi.impl.operationservice.impl.operations.PartitionIteratingOperation;
 import com.hazelcast.spi.impl.operationservice.impl.operations.PartitionIteratingOperation.PartitionResponse;
+import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.store.ClientErrors;
@@ -145,7 +146,8 @@ final class PartitionWrite {
             }
             if (failure instanceof HazelcastOverloadException) {
                 // The call's other partitions may have taken the room, and they have ended now.
-                return number == 1;
+                // But their answers are still held, and the owner would count the rest as a new call.
+                return number == 1 && !String.valueOf(failure.getMessage()).contains(HeapLimits.ASK_FOR_LESS);
             }
             return isTemporary(failure) && (idempotent || ownerAnswered || !(failure instanceof MemberLeftException));
         }

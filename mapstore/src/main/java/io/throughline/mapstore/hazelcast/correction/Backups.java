@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction;
 
+import com.hazelcast.internal.locksupport.LockSupportService;
 import com.hazelcast.internal.locksupport.operations.UnlockBackupOperation;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.services.ServiceNamespace;
@@ -80,7 +81,9 @@ final class Backups {
         MapOperation operation = commit.getOperation();
         Operation unlock = new UnlockBackupOperation(
                 operation.getServiceNamespace(), commit.getKey(), commit.getThreadId(), commit.getOwnerUuid(), true);
-        UtilSteps.getPartitionOperationRunner(commit).sendBackupsAndResponse(Carrier.unanswered(operation, unlock));
+        // Hazelcast gives a backup the service of the operation that carries it.
+        Operation carrier = Carrier.unanswered(operation, unlock).setServiceName(LockSupportService.SERVICE_NAME);
+        UtilSteps.getPartitionOperationRunner(commit).sendBackupsAndResponse(carrier);
     }
 
     /** Returns the backup operation that Hazelcast would send. */

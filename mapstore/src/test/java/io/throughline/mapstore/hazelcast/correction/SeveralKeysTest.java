@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
+import com.hazelcast.internal.locksupport.LockSupportService;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
@@ -22,6 +23,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -154,6 +156,22 @@ class SeveralKeysTest {
                 .hasMessageNotContaining("Nothing was stored");
         assertThat(rows("kv", "bad", far)).containsExactly("old", "new");
         assertThat(List.of("bad", far, near)).noneMatch(grid.kv()::isLocked);
+    }
+
+    @Test
+    void a_refused_commit_leaves_no_lock_on_the_backup() {
+        assertThatThrownBy(() -> commit(Caller.MEMBER, TransactionType.TWO_PHASE, "bad"))
+                .hasMessageStartingWith(REFUSED);
+        // An unlock waits for its backup, which arrives after the commit's. A write to kv would repair the backup
+        // instead.
+        IMap<String, String> other = grid.member(0).getMap("whole");
+        other.lock(near);
+        other.unlock(near);
+
+        for (HazelcastInstance member : grid.members()) {
+            LockSupportService locks = MemberInternals.of(member).engine().getService(LockSupportService.SERVICE_NAME);
+            assertThat(locks.getAllLocks()).noneMatch(lock -> lock.getLockCount() > 0);
+        }
     }
 
     @Test
