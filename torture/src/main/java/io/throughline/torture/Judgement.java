@@ -6,11 +6,9 @@ import io.throughline.torture.check.HistoryChecker;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.NodeRows;
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
-import io.throughline.torture.workload.KeyGroups;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +46,7 @@ final class Judgement {
                 .rowsRead(evidence.rows().readAt())
                 .fellBack(operation -> evidence.direct().get(operation.id()))
                 .nearCached(operation -> evidence.nearCached().contains(operation.client()))
-                .moved(during(evidence.unrest(), MOVING).or(Judgement::mayBeRepeatedAfterDestroy))
+                .moved(during(evidence.unrest(), MOVING))
                 .cutOff(during(evidence.unrest(), CUTTING));
         InterceptorGap gap =
                 InterceptorGap.of(evidence.operations(), during(evidence.unrest(), Set.of(FaultName.RESTART_ALL)));
@@ -56,11 +54,6 @@ final class Judgement {
                 .check(
                         evidence.operations().stream().map(gap::excuse).toList(),
                         key -> gap.excuse(key, stored(evidence.rows(), key)));
-    }
-
-    private static boolean mayBeRepeatedAfterDestroy(Operation operation) {
-        return (operation.action() instanceof Action.Put || operation.action() instanceof Action.Remove)
-                && KeyGroups.meetsDestroy(operation.key());
     }
 
     /** The unrest of a clock fault includes the longest jump. An entry that was loaded just before the jump back stays one TTL more. */

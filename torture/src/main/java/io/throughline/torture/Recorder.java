@@ -9,7 +9,6 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import io.throughline.torture.workload.KeyGroups;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -58,9 +57,6 @@ final class Recorder {
     }
 
     private static boolean isExpected(Operation operation, String error) {
-        if (error.startsWith("UNKNOWN PARTITION_MOVED") && KeyGroups.meetsDestroy(operation.key())) {
-            return true;
-        }
         if (operation.action() instanceof Action.Put put && put.violatesConstraint()) {
             if (operation.call().commits()
                     && operation.outcome() != AnswerKind.REFUSED

@@ -32,15 +32,6 @@ public final class KeyGroups {
     }
 
     /**
-     * Whether a key shares its partition with the map that gets destroyed. Hazelcast may then copy the partition to its backups, and treats it
-     * as moving meanwhile (5.7.0, {@code PartitionReplicaSyncRequestOffloadable}).
-     */
-    public static boolean meetsDestroy(String key) {
-        int partition = KeyPartition.of(key, PARTITIONS);
-        return DESTROYED.stream().anyMatch(group -> group * STRIDE % PARTITIONS == partition);
-    }
-
-    /**
      * The number of the group whose turn it is.
      *
      * @param now ns since the run began
