@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Commits the XA branches that use the grid's maps, and remembers those that have failed.
@@ -45,6 +47,8 @@ import java.util.stream.Stream;
  * <p>Thread-safe. All methods block.
  */
 final class XaBranches {
+
+    private static final Logger log = LoggerFactory.getLogger(XaBranches.class);
 
     /** These take the place of a part's owner in the two kinds of note. */
     private static final UUID BEGUN = new UUID(0, 1);
@@ -160,6 +164,11 @@ final class XaBranches {
 
     private RuntimeException remember(XATransactionDTO part, KeyOutcomes outcomes) {
         String message = describe(outcomes);
+        // Hazelcast's client cannot turn an answer into an XAException, and some transaction managers ignore other
+        // errors.
+        log.warn(
+                "The commit of an XA branch has failed. A client's transaction manager may miss this unless it uses XaResources.of(client). {}",
+                message);
         RuntimeException error = error(message);
         try {
             note(part, FAILED, message);

@@ -39,8 +39,11 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -51,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The error of a call on several keys agrees with the rows. PostgreSQL refuses every change of the key "bad", and skips those of "odd". */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SeveralKeysTest {
 
     private static final String REFUSED = "[REFUSED DATABASE_REFUSED]";
@@ -341,6 +345,39 @@ class SeveralKeysTest {
             assertThat(map.values()).isEmpty();
             return true;
         });
+    }
+
+    @Test
+    void recovery_does_not_commit_a_branch_that_has_lost_its_locks() throws XAException {
+        Xid xid = newXid();
+        HazelcastInstance writer = grid.newClient();
+        try {
+            writer.getXAResource().setTransactionTimeout(5);
+            write(writer.getXAResource(), xid, XAResource.TMNOFLAGS, far);
+            writer.getXAResource().prepare(xid);
+        } finally {
+            writer.shutdown();
+        }
+        grid.kv().set(far, "later"); // This waits until the lock has ended.
+
+        assertCode(XAException.XA_HEURRB, () -> resource(Caller.CLIENT).commit(xid, false));
+        assertThat(rows("kv", far)).containsExactly("later");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE) // It moves partitions.
+    void recovery_commits_a_branch_whose_member_has_crashed() throws XAException {
+        Xid xid = newXid();
+        HazelcastInstance writer = grid.join();
+        grid.awaitSafe();
+        write(writer.getXAResource(), xid, XAResource.TMNOFLAGS, near, far);
+        writer.getXAResource().prepare(xid);
+        grid.kill(writer);
+        grid.awaitSafe();
+
+        assertThat(resource(Caller.MEMBER).recover(XAResource.TMSTARTRSCAN)).contains(xid);
+        resource(Caller.MEMBER).commit(xid, false);
+        assertThat(rows("kv", near, far)).containsExactly("new", "new");
     }
 
     private static void assertIncomplete(Throwable error) {
