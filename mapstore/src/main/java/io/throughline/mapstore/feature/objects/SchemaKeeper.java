@@ -10,6 +10,7 @@ import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.shard.ShardConnection;
+import io.throughline.mapstore.shard.ShardErrands;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.SchemaStatement;
@@ -20,12 +21,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -140,7 +138,7 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
                             ErrorCode.SHARD_UNAVAILABLE,
                             schema,
                             "no shard has stored it within " + timeout.toMillis() + " ms (write.timeout)"
-                                    + shards.get(0).lastFailure,
+                                    + shards.get(0).lastFailure(),
                             "Try again when a shard has a primary and a quorum.");
                 });
     }
@@ -160,31 +158,19 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
 
     @Override
     public void close() {
-        shards.forEach(shard -> shard.thread.shutdownNow());
+        shards.forEach(shard -> shard.errands.close());
     }
 
-    /** The work for one shard, on a thread that exists only while there is some. */
+    /** The work for one shard. */
     private final class Shard {
 
         private final ShardPool pool;
-        private final ThreadPoolExecutor thread;
+        private final ShardErrands errands;
         private final AtomicBoolean reading = new AtomicBoolean();
-        private volatile String lastFailure = "";
 
         Shard(ShardPool pool) {
             this.pool = pool;
-            this.thread = new ThreadPoolExecutor(
-                    0,
-                    1,
-                    1,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    work -> {
-                        Thread created = new Thread(work, "throughline-schemas-" + pool.shard());
-                        created.setDaemon(true);
-                        return created;
-                    },
-                    new ThreadPoolExecutor.DiscardPolicy());
+            this.errands = new ShardErrands("throughline-schemas-", pool);
         }
 
         /** Leaves out damaged rows. Only the entries that need them fail. */
@@ -211,7 +197,7 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
         /** The pause limits how often many failing gets can make a member read the table. */
         void readInBackground() {
             if (reading.compareAndSet(false, true)) {
-                thread.execute(() -> {
+                errands.execute(() -> {
                     try {
                         restore(read()).forEach(SchemaKeeper.this::copyToAllShards);
                     } catch (SQLException e) {
@@ -226,42 +212,20 @@ final class SchemaKeeper implements DurableSchemas.Store, AutoCloseable {
 
         /** Tries until it succeeds or the member ends. */
         void store(CompactSchema schema, CompletableFuture<Void> stored) {
-            thread.execute(() -> {
-                while (!thread.isShutdown()) {
-                    if (tryToStore(schema)) {
-                        stored.complete(null);
-                        return;
-                    }
-                    pause();
-                }
-            });
+            var unused = errands.write(
+                            connection -> statement.store(connection, schema),
+                            reason -> log.warn(
+                                    "{} has not stored the Compact schema of {}, and is asked again: {}",
+                                    pool.shard(),
+                                    schema.typeName(),
+                                    reason))
+                    .thenAccept(stored::complete);
         }
 
-        private boolean tryToStore(CompactSchema schema) {
-            Optional<String> failure = send(schema);
-            if (failure.isPresent() && lastFailure.isEmpty()) {
-                log.warn(
-                        "{} has not stored the Compact schema of {}, and is asked again: {}",
-                        pool.shard(),
-                        schema.typeName(),
-                        failure.get());
-            }
-            lastFailure =
-                    failure.map(reason -> "; " + pool.shard() + ": " + reason).orElse("");
-            return failure.isEmpty();
-        }
-
-        private Optional<String> send(CompactSchema schema) {
-            try (ShardConnection connection = pool.connect()) {
-                try {
-                    return statement.store(connection.jdbc(), schema);
-                } catch (SQLException failure) {
-                    connection.endFailedRead(failure); // a second copy of this write does no harm, as with a read
-                    throw failure;
-                }
-            } catch (SQLException failure) {
-                return Optional.of(String.valueOf(failure.getMessage()));
-            }
+        String lastFailure() {
+            return errands.lastFailure()
+                    .map(reason -> "; " + pool.shard() + ": " + reason)
+                    .orElse("");
         }
 
         private void pause() {
