@@ -4,6 +4,7 @@ import os
 import signal
 import subprocess
 import sys
+import time
 import urllib.error
 import urllib.request
 import uuid
@@ -66,7 +67,10 @@ def note() -> str:
 
 
 def test_a_note_is_read_back(service: Service, note: str) -> None:
-    written = service.send("PUT", note, "Milch für morgen".encode())
+    # The first puts of a new process can take longer than the cache-timeout, and then the shard serves them.
+    deadline = time.monotonic() + 60
+    while (written := service.send("PUT", note, "Milch für morgen".encode())).served_by == "SHARD":
+        assert time.monotonic() < deadline, "the cache never serves a put"
 
     assert (written.status, written.served_by) == (200, "CACHE")
     assert service.send("GET", note).text == "Milch für morgen"

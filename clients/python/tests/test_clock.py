@@ -16,11 +16,14 @@ def clock_at(millis: int) -> tuple[ShardClock, float]:
 
 def off(clock: ShardClock, millis: int, moment: float) -> float:
     """How far it is from what it would be if it had been set to this at this moment."""
-    return abs(clock.now() - millis - (time.monotonic() - moment) * 1000)
+    earliest = millis + (time.monotonic() - moment) * 1000
+    now = clock.now()
+    latest = millis + (time.monotonic() - moment) * 1000
+    return max(earliest - now, now - latest, 0)
 
 
 def test_before_its_shard_has_said_anything_it_is_this_machines():
-    assert abs(ShardClock().now() - time.time() * 1000) < 50
+    assert time.time() * 1000 - 50 < ShardClock().now() < time.time() * 1000 + 50
 
 
 def test_what_is_as_expected_changes_nothing():

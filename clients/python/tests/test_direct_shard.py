@@ -173,8 +173,8 @@ def test_an_answer_that_keeps_coming_may_take_longer_than_a_silence(settings: Se
     """As large values do on a slow line."""
     with closing(DirectShard(replace(settings, socket_timeout=1), SHARD)) as shard:
         with shard._pool.connection() as connection:
-            rows = connection.execute("SELECT repeat('x', 100000), pg_sleep(0.4) FROM generate_series(1, 5)").fetchall()
-    assert len(rows) == 5
+            rows = connection.execute("SELECT repeat('x', 100000), pg_sleep(0.1) FROM generate_series(1, 15)").fetchall()
+    assert len(rows) == 15
 
 
 def test_a_row_remembers_its_last_four_operations_and_when_it_took_them(row: Row, shards: Shards):
@@ -287,7 +287,9 @@ def test_a_clock_that_is_off_is_right_after_the_first_answer(row: Row, shards: S
     row.shard._primary.clock.set(right + off, moment, moment)
     assert row.put("mine").applied
     assert shards.value("kv", row.key) == "mine"
-    assert abs(row.shard.now() - right - (time.monotonic() - moment) * 1000) < 200
+    # The clock knows only that the shard told the time at some moment during the put.
+    now, elapsed = row.shard.now(), (time.monotonic() - moment) * 1000
+    assert abs(now - right - elapsed) < 200 + elapsed
 
 
 def test_a_deadline_of_the_rows_that_is_too_far_ahead_is_refused(row: Row, grid: GridUnderTest, shards: Shards):

@@ -16,6 +16,8 @@ from throughline import ServedBy
 
 # On two busy cores. A lane whose every thread waits for the row takes five seconds.
 SOON = 2
+# Reads of a locked table give up after the direct-timeout of 15 s.
+BEFORE_READS_GIVE_UP = 10
 
 
 def test_it_holds_up_no_other_keys_direct_write_and_its_own_says_who_has_locked_it(
@@ -83,11 +85,11 @@ def test_reads_of_a_locked_table_hold_up_no_other_map_and_are_answered_when_it_i
         held = [begin(resilient, "kv", "get", key) for key in keys]
         time.sleep(0.3)  # they have met the lock
         for key in keys:
-            assert begin(resilient, "blobs", "get", key).result(SOON).value == b"v"
-            assert begin(resilient, "blobs", "replace", key, b"v", b"w").result(SOON).applied
-            begin(resilient, "blobs", "put", key, b"x").result(SOON)
+            assert begin(resilient, "blobs", "get", key).result(BEFORE_READS_GIVE_UP).value == b"v"
+            assert begin(resilient, "blobs", "replace", key, b"v", b"w").result(BEFORE_READS_GIVE_UP).applied
+            begin(resilient, "blobs", "put", key, b"x").result(BEFORE_READS_GIVE_UP)
         assert not any(each.done() for each in held)
-    assert [each.result(SOON).value for each in held] == ["v"] * len(keys)
+    assert [each.result(BEFORE_READS_GIVE_UP).value for each in held] == ["v"] * len(keys)
 
 
 def test_a_read_of_a_table_that_stays_locked_fails_in_time(

@@ -49,10 +49,9 @@ def test_an_operation_past_the_queue_limit_ends_at_once(
             while not lane.is_full:
                 assert time.monotonic() < until
                 time.sleep(0.005)
-            begun = time.monotonic()
             with pytest.raises(throughline.RefusedError) as refused:
                 map.remove(key)
-            assert time.monotonic() - begun < 1, "at once, and not after the wait for the row"
+            assert not any(answer.done() for answer in waiting), "at once, and not after the wait for the row"
             assert refused.value.code == "OVERLOADED"
             assert f"2 operations of this client wait for {shards.owner(key)} already, which is fallback.queue-limit" in str(
                 refused.value

@@ -44,7 +44,11 @@ class EmbeddedMemberTest {
                     .forEach((key, reading) -> assertThat(reading.value()).isEqualTo("w"));
             grid.restore();
             assertThat(TestClient.rows(grid, keys)).isEqualTo(entries);
-            assertThat(kv.remove(keys.get(0))).isEqualTo(ServedBy.SHARD);
+            // A remove waits for its eviction only while the breaker is closed, and for the cache-timeout at most.
+            try (ResilientGrid patient = ResilientGrid.open(
+                    member, TestClient.settings(grid, TestClient.PATIENT), new SimpleMeterRegistry())) {
+                assertThat(patient.map("kv").remove(keys.get(0))).isEqualTo(ServedBy.SHARD);
+            }
             assertThat(grid.client().getMap("kv").get(keys.get(0))).isNull();
         } finally {
             member.shutdown();

@@ -36,7 +36,7 @@ class KeyFormatsTest {
     @BeforeAll
     void open(SharedGrid sharedGrid) {
         grid = sharedGrid;
-        client = TestClient.of(grid, "fallback: {cache-timeout: 5s}\n");
+        client = TestClient.of(grid, TestClient.PATIENT);
     }
 
     @AfterAll

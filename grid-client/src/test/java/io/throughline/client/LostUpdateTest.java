@@ -116,7 +116,7 @@ class LostUpdateTest {
         grid.sqlOf(key).update("""
                 CREATE FUNCTION kv.shout() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.value := 'QUIET'; RETURN NEW; END$$;
                 CREATE TRIGGER shout BEFORE INSERT ON kv.entries FOR EACH ROW WHEN (NEW.value = 'quiet') EXECUTE FUNCTION kv.shout()""");
-        try (TestClient client = TestClient.of(grid, "fallback: {cache-timeout: 30s}\n")) {
+        try (TestClient client = TestClient.of(grid, TestClient.PATIENT)) {
             assertThatThrownBy(() -> client.kv().put(key, "quiet")).hasMessageContaining("[UNKNOWN WRITE_ALTERED]");
             assertThat(client.kv().get(key).value()).isEqualTo("QUIET");
         } finally {
@@ -248,7 +248,8 @@ class LostUpdateTest {
     void an_attempt_that_landed_and_its_fallback_take_effect_once() throws Exception {
         String key = grid.freshKey();
         DirectOperation operation = rows.put(key, "A");
-        SentAttempt attempt = operation.attempt(Duration.ofMillis(250));
+        // The attempt must land, and nothing waits for its deadline.
+        SentAttempt attempt = operation.attempt(Duration.ofSeconds(30));
         send(key, attempt, "A").get(30, TimeUnit.SECONDS);
         assertThat(rows.replace(key, "A", "A and B").run(null, sending()).applied())
                 .isTrue();

@@ -38,8 +38,8 @@ class NearCacheTest {
         // Without invalidations from the members, a stale entry stays, and no test depends on when they arrive.
         hazelcast = HazelcastClient.newHazelcastClient(
                 grid.clientConfig().addNearCacheConfig(new NearCacheConfig("kv").setInvalidateOnChange(false)));
-        resilient = ResilientGrid.open(
-                hazelcast, TestClient.settings(grid, "fallback: {cache-timeout: 5s}\n"), new SimpleMeterRegistry());
+        resilient =
+                ResilientGrid.open(hazelcast, TestClient.settings(grid, TestClient.PATIENT), new SimpleMeterRegistry());
         kv = resilient.map("kv");
         plain = hazelcast.getMap("kv");
     }

@@ -45,8 +45,7 @@ class ResilientMapTest {
     @BeforeAll
     void open(SharedGrid sharedGrid) {
         grid = sharedGrid;
-        // Long, so that no pause of this machine looks like a slow member.
-        client = TestClient.of(grid, "fallback: {cache-timeout: 5s}\n");
+        client = TestClient.of(grid, TestClient.PATIENT);
         kv = client.kv();
         client.warmUp(grid);
     }
@@ -254,7 +253,7 @@ class ResilientMapTest {
     void with_a_healthy_cache_one_idle_connection_a_shard_is_all_it_holds() {
         IntStream.range(0, 50).forEach(number -> kv.put(grid.freshKey(), "v"));
         for (String shard : List.of("shard-1", "shard-2")) {
-            try (TestClient idle = TestClient.of(grid)) {
+            try (TestClient idle = TestClient.of(grid, TestClient.PATIENT)) {
                 idle.kv().put(grid.freshKey(), "v");
                 await().atMost(Duration.ofMinutes(1))
                         .untilAsserted(() -> assertThat(idle.meters()

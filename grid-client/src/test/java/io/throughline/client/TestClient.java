@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /** An application of its own: a Hazelcast client and the resilient maps over it. */
 final class TestClient implements AutoCloseable {
 
+    /** With these settings, a client does not give up on a member just because the machine is busy. */
+    static final String PATIENT = "fallback: {cache-timeout: 30s}\n";
+
     private final HazelcastInstance hazelcast;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ResilientGrid grid;
@@ -65,7 +68,7 @@ final class TestClient implements AutoCloseable {
 
     /** The first operations of a new client take longer than its cache-timeout on a busy machine. */
     TestClient warmUp(SharedGrid grid) {
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().atMost(Duration.ofMinutes(2)).until(() -> {
             kv().get(grid.freshKey());
             return Stream.generate(grid::freshKey).limit(50).allMatch(key -> kv().put(key, "warm") == ServedBy.CACHE);
         });

@@ -28,7 +28,7 @@ class TimeToLiveTest {
     @BeforeAll
     void open(SharedGrid sharedGrid) {
         grid = sharedGrid;
-        client = TestClient.of(grid, "fallback: {cache-timeout: 5s}\n");
+        client = TestClient.of(grid, TestClient.PATIENT);
         codes = client.grid().map("codes");
     }
 

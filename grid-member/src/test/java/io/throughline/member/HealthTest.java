@@ -25,6 +25,7 @@ class HealthTest {
     private final HttpClient http = HttpClient.newHttpClient();
     private final ObjectMapper json = new ObjectMapper();
     private final SharedGrid grid;
+    private Duration timeout = Duration.ofSeconds(30);
 
     HealthTest(SharedGrid grid) {
         this.grid = grid;
@@ -58,6 +59,8 @@ class HealthTest {
     @Test
     void a_shard_that_hangs_makes_members_unready_and_health_says_so_at_once() throws Exception {
         Node primary = grid.shards().shard("shard-2").primary();
+        get("/health/ready"); // The first request loads classes on both sides.
+        timeout = AT_ONCE;
         grid.shards().pause(primary);
         try {
             await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
@@ -94,6 +97,6 @@ class HealthTest {
 
     private HttpResponse<String> get(MemberProcess member, String path) throws IOException, InterruptedException {
         URI uri = member.healthUrl().resolve(path);
-        return http.send(HttpRequest.newBuilder(uri).timeout(AT_ONCE).build(), BodyHandlers.ofString());
+        return http.send(HttpRequest.newBuilder(uri).timeout(timeout).build(), BodyHandlers.ofString());
     }
 }

@@ -13,6 +13,7 @@ import io.throughline.torture.history.Request;
 import io.throughline.torture.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ final class CrewTest {
 
         private final int number;
         private final boolean answered;
-        private final CountDownLatch asked = new CountDownLatch(1);
+        private final CompletableFuture<Thread> askedBy = new CompletableFuture<>();
         private final CountDownLatch closed = new CountDownLatch(1);
 
         Client(int number, boolean answered) {
@@ -51,10 +52,15 @@ final class CrewTest {
         @Override
         public Answer perform(Request request) {
             long invoked = CLOCK.now();
-            asked.countDown();
+            askedBy.complete(Thread.currentThread());
             return answered
                     ? new Answer(request.actions(), invoked, CLOCK.now(), AnswerKind.OK, false, "")
                     : new Answer(request.actions(), invoked, afterClose(), AnswerKind.UNKNOWN, false, "closed");
+        }
+
+        /** On a busy machine, a worker may need longer to end than the crew waits for it. */
+        void awaitWorker() throws InterruptedException {
+            askedBy.join().join(30_000);
         }
 
         private long afterClose() {
@@ -72,25 +78,29 @@ final class CrewTest {
         }
     }
 
-    private Crew crew(Client... clients) throws InterruptedException {
-        Crew crew = new Crew(Duration.ofMillis(300));
+    private Crew crew(Duration answeredWithin, Client... clients) {
+        Crew crew = new Crew(answeredWithin);
         for (Client client : clients) {
             Seat seat = Seat.of(client);
             crew.add("c", seat, List.of(new Worker(seat, JOB, 0, 1, recorder, CLOCK, stop)));
         }
         crew.start();
         for (Client client : clients) {
-            client.asked.await();
+            client.askedBy.join();
         }
         return crew;
     }
 
     @Test
     void what_has_no_answer_is_named_and_unknown() throws InterruptedException {
-        Crew crew = crew(new Client(1, true), new Client(7, false));
+        Client answered = new Client(1, true);
+        Client unanswered = new Client(7, false);
+        Crew crew = crew(Duration.ofMillis(300), answered, unanswered);
         stop.countDown();
+        answered.awaitWorker();
 
         assertThat(crew.end()).singleElement().asString().contains("Put").endsWith(" by client 7");
+        unanswered.awaitWorker();
 
         assertThat(recorder.operations())
                 .filteredOn(operation -> operation.outcome() == AnswerKind.UNKNOWN)
@@ -100,8 +110,8 @@ final class CrewTest {
     }
 
     @Test
-    void where_everything_is_answered_nothing_is_named() throws InterruptedException {
-        Crew crew = crew(new Client(1, true));
+    void where_everything_is_answered_nothing_is_named() {
+        Crew crew = crew(Duration.ofMinutes(1), new Client(1, true));
         await().atMost(Duration.ofMinutes(1)).until(() -> recorder.count() > 0);
         stop.countDown();
 

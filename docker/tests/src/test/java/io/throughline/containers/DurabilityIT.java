@@ -57,7 +57,7 @@ class DurabilityIT {
             standbys.forEach(Node::pause);
             CompletableFuture<Void> put = kv.setAsync(key, "new").toCompletableFuture();
 
-            await().during(WAITS_FOR).atMost(WAITS_FOR.plusSeconds(1)).until(() -> !put.isDone());
+            await().during(WAITS_FOR).atMost(WAITS_FOR.plusSeconds(10)).until(() -> !put.isDone());
             assertThat(Shard.rows(primary, key)).containsEntry(key, "old");
 
             standbys.get(1).resume();

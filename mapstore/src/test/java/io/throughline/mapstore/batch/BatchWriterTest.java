@@ -34,6 +34,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -99,11 +100,15 @@ class BatchWriterTest {
     @Test
     void what_ends_in_an_unforeseen_way_is_in_doubt_and_its_connection_is_closed() {
         AtomicInteger closed = new AtomicInteger();
-        PendingWrite write = write("k", MINE, Duration.ofMillis(400));
+        PendingWrite write = write("k", MINE, LONG);
         write.givesUpOnItsLane();
         try (ShardPool answering = answering(closed)) {
-            writer(answering).apply(List.of(write)); // which meets a cluster that is none
-            await().untilAsserted(() -> assertThat(closed).hasPositiveValue());
+            // The writer meets a cluster that is none, and tries again until the write has ended.
+            CompletableFuture<?> tries = CompletableFuture.supplyAsync(
+                    () -> writer(answering).apply(List.of(write)), task -> new Thread(task).start());
+            await().atMost(LONG).untilAsserted(() -> assertThat(closed).hasPositiveValue());
+            write.succeed();
+            tries.join();
         }
         assertThat(write.mayBeStored()).isTrue();
     }

@@ -307,7 +307,8 @@ class StackedStoresTest {
     @Test
     void a_store_that_the_lane_has_begun_gives_up_in_its_own_time() {
         onTheirWay.add("k0");
-        beginLater(keys(2), Duration.ofMillis(300));
+        beginLater(List.of("k0"), Duration.ofMillis(300));
+        beginLater(List.of("k1"), LONG);
         mayEnd.release(1_000_000);
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(ended).contains("k0", "k1"));
@@ -325,7 +326,8 @@ class StackedStoresTest {
                 .untilAsserted(() -> assertThat(batches).hasSize(2));
         lane.checkProgress();
         assertThat(cutOffs).as("none is overdue").hasValue(0);
-        assertThat(lane.begin(() -> store("overdue", Duration.ofMillis(1)), false, () -> false))
+        // Its time must not be over before it is in a batch.
+        assertThat(lane.begin(() -> store("overdue", Duration.ofSeconds(1)), false, () -> false))
                 .isTrue();
         mayEnd.release();
         await().atMost(Duration.ofMinutes(1))

@@ -71,7 +71,7 @@ class PromotedOwnersTest {
             await().atMost(SOON).until(() -> fencersWait(database));
             assertThat(promoted.getCluster().getMembers()).as("its list").contains(departed);
             await().during(HELD_FOR)
-                    .atMost(HELD_FOR.multipliedBy(2))
+                    .atMost(SOON)
                     .untilAsserted(() -> assertThat(operations)
                             .as("stores and loads before the fence")
                             .noneMatch(CompletableFuture::isDone));

@@ -56,7 +56,7 @@ class ShardWriterTest {
         assertThat(hangs.await(10, TimeUnit.SECONDS)).isTrue();
         try {
             assertTimeoutPreemptively(
-                    Duration.ofSeconds(2),
+                    Duration.ofSeconds(8), // The other thread hangs for ten.
                     () -> assertThatThrownBy(() -> writer.authorize(hanging))
                             .isInstanceOf(NotAllowedException.class)
                             .hasMessageContaining("takes its time"));

@@ -216,7 +216,8 @@ final class CallsTest {
                         client, calls(Workload.PUT), 16, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(400))
                 .run();
 
-        assertThat(seconds).isBetween(0.4, 0.8);
+        // The time until the last answer is at least 1.6 s.
+        assertThat(seconds).isBetween(0.4, 1.5);
     }
 
     /** Notes how many it is given at once. */

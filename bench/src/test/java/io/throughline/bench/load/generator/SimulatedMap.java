@@ -19,7 +19,8 @@ public final class SimulatedMap implements Target, AutoCloseable {
     private final long answerMicros;
     volatile Predicate<String> losesPutsOf = key -> false;
     volatile @Nullable RuntimeException failure;
-    private volatile long stillUntil;
+    private Duration nextStandstill = Duration.ZERO;
+    private long stillUntil;
     private long serviceMicros;
     private long busyUntilMicros;
 
@@ -33,9 +34,17 @@ public final class SimulatedMap implements Target, AutoCloseable {
         return this;
     }
 
-    /** Answers nothing for this long from now. */
-    void standStill(Duration time) {
-        stillUntil = System.nanoTime() + time.toNanos();
+    /** Answers nothing for this long from the next operation on, however late that comes. */
+    synchronized void standStill(Duration time) {
+        nextStandstill = time;
+    }
+
+    private synchronized long stillMicros() {
+        if (!nextStandstill.isZero()) {
+            stillUntil = System.nanoTime() + nextStandstill.toNanos();
+            nextStandstill = Duration.ZERO;
+        }
+        return TimeUnit.NANOSECONDS.toMicros(stillUntil - System.nanoTime());
     }
 
     @Override
@@ -60,7 +69,7 @@ public final class SimulatedMap implements Target, AutoCloseable {
 
     private CompletableFuture<@Nullable String> answer(Answer answer) {
         CompletableFuture<@Nullable String> promise = new CompletableFuture<>();
-        long still = TimeUnit.NANOSECONDS.toMicros(stillUntil - System.nanoTime());
+        long still = stillMicros();
         var unused = later.schedule(
                 () -> {
                     RuntimeException error = failure;
