@@ -9,7 +9,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.internal.serialization.impl.HeapData;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.transaction.TransactionContext;
@@ -17,6 +16,7 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.PassiveInterceptor;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -31,7 +31,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -109,41 +108,12 @@ class AttemptsTest {
         assertThat(kv.get("plain")).isEqualTo("two");
     }
 
-    private static final class Onlooker implements MapInterceptor {
-
-        private static final long serialVersionUID = 1;
-
-        @Override
-        public @Nullable Object interceptGet(Object value) {
-            return null;
-        }
-
-        @Override
-        public void afterGet(Object value) {}
-
-        @Override
-        public @Nullable Object interceptPut(Object oldValue, Object newValue) {
-            return null;
-        }
-
-        @Override
-        public void afterPut(Object value) {}
-
-        @Override
-        public @Nullable Object interceptRemove(Object removedValue) {
-            return null;
-        }
-
-        @Override
-        public void afterRemove(Object oldValue) {}
-    }
-
     /** Its store begins again, after an interceptor has had its envelope opened. */
     @Test
     void an_attempt_that_has_met_a_locked_row_is_one_still() throws Exception {
         String key = grid.keyOn(grid.member(0), "shard-1");
         kv.set(key, "before");
-        String interceptor = kv.addInterceptor(new Onlooker());
+        String interceptor = kv.addInterceptor(new PassiveInterceptor());
         try (Connection psql = database.connect("shard-1");
                 Statement statement = psql.createStatement()) {
             psql.setAutoCommit(false);

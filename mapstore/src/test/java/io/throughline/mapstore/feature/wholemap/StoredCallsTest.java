@@ -13,7 +13,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.listener.EntryRemovedListener;
 import com.hazelcast.map.listener.MapClearedListener;
 import com.hazelcast.nio.ObjectDataInput;
@@ -27,6 +26,7 @@ import com.hazelcast.transaction.TransactionalMap;
 import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.PassiveInterceptor;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.heap.HeapLimits;
 import java.time.Duration;
@@ -47,6 +47,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -449,33 +450,14 @@ class StoredCallsTest {
     }
 
     /** Answers each get with its number. */
-    public static final class NumberGets implements MapInterceptor, DataSerializable {
+    public static final class NumberGets extends PassiveInterceptor implements DataSerializable {
         private static final long serialVersionUID = 1;
         private static final AtomicInteger GETS = new AtomicInteger();
 
         @Override
-        public Object interceptGet(Object value) {
+        public Object interceptGet(@Nullable Object value) {
             return GETS.getAndIncrement();
         }
-
-        @Override
-        public void afterGet(Object value) {}
-
-        @Override
-        public Object interceptPut(Object before, Object value) {
-            return value;
-        }
-
-        @Override
-        public void afterPut(Object value) {}
-
-        @Override
-        public Object interceptRemove(Object value) {
-            return value;
-        }
-
-        @Override
-        public void afterRemove(Object value) {}
 
         @Override
         public void writeData(ObjectDataOutput out) {}

@@ -11,7 +11,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
-import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.EntryBackupOperation;
 import com.hazelcast.map.impl.operation.SetTtlBackupOperation;
@@ -22,6 +21,7 @@ import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
+import io.throughline.mapstore.fixture.PassiveInterceptor;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
@@ -277,29 +277,10 @@ class BackupsTest {
                 .toList();
     }
 
-    private static final class AppendsOnPut implements MapInterceptor {
+    private static final class AppendsOnPut extends PassiveInterceptor {
 
         @Override
-        public @Nullable Object interceptGet(Object value) {
-            return null;
-        }
-
-        @Override
-        public void afterGet(Object value) {}
-
-        @Override
-        public void afterPut(Object value) {}
-
-        @Override
-        public @Nullable Object interceptRemove(Object removedValue) {
-            return null;
-        }
-
-        @Override
-        public void afterRemove(Object oldValue) {}
-
-        @Override
-        public Object interceptPut(Object oldValue, Object newValue) {
+        public Object interceptPut(@Nullable Object oldValue, Object newValue) {
             return newValue + "!";
         }
     }
