@@ -78,7 +78,7 @@ final class MemberBreakers {
         return permit.member.equals(ownerOf(key));
     }
 
-    private UUID ownerOf(Object key) {
+    UUID ownerOf(Object key) {
         try {
             Partition partition = hazelcast.getPartitionService().getPartition(key);
             Member owner = partition.getOwner();

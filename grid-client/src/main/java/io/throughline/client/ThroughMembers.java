@@ -12,6 +12,7 @@ import io.throughline.mapstore.direct.DirectRead;
 import io.throughline.mapstore.direct.SentAttempt;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -102,9 +103,24 @@ record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects ob
     private CompletableFuture<DirectOutcome> write(
             DirectOperation operation, Object value, Function<AttemptEnvelope, CompletableFuture<DirectOutcome>> call) {
         SentAttempt attempt = operation.attempt(fallbacks.patienceWithMembers());
-        return ask(() -> call.apply(
-                        new AttemptEnvelope(attempt.attempt(), objects.rows().inAttempt(value))))
-                .exceptionallyCompose(failure -> settle(operation, attempt, failure));
+        UUID owner = fallbacks.breakers().ownerOf(operation.key());
+        CompletableFuture<DirectOutcome> answer = ask(() ->
+                call.apply(new AttemptEnvelope(attempt.attempt(), objects.rows().inAttempt(value))));
+        return answer.handle((outcome, failure) -> failure)
+                .thenCompose(failure -> failure == null
+                        ? confirm(operation, attempt, owner, answer.join())
+                        : settle(operation, attempt, failure));
+    }
+
+    /** If the owner dies, Hazelcast repeats a member's call on the next one, where the condition can fail on the call's own value. */
+    private CompletableFuture<DirectOutcome> confirm(
+            DirectOperation operation, SentAttempt attempt, UUID firstOwner, DirectOutcome outcome) {
+        CompletableFuture<DirectOutcome> asAnswered = CompletableFuture.completedFuture(outcome);
+        if (outcome.applied() || firstOwner.equals(fallbacks.breakers().ownerOf(operation.key()))) {
+            return asAnswered;
+        }
+        return ifTurnedBack(
+                new ResilientDecision(map.getName(), operation, attempt, fallbacks).start(), () -> asAnswered);
     }
 
     private CompletableFuture<DirectOutcome> settle(DirectOperation operation, SentAttempt attempt, Throwable failure) {

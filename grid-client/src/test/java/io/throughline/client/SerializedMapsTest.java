@@ -9,8 +9,10 @@ import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
+import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.ReadOnly;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.nearcache.NearCacheStats;
@@ -29,9 +31,11 @@ import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -100,6 +104,24 @@ class SerializedMapsTest {
         }
     }
 
+    /** Occupies the partition's thread while the value is stored, so that the owner cannot answer. The value must equal its key. */
+    private static final class Stalling extends Negating {
+        private static final CompletableFuture<Void> RELEASED = new CompletableFuture<>();
+
+        @Override
+        public Object interceptPut(Object old, Object value) {
+            var owner = (HazelcastInstanceProxy) Hazelcast.getHazelcastInstanceByName("doomed");
+            BitSet partitions = new BitSet();
+            partitions.set(owner.getPartitionService().getPartition(value).getPartitionId());
+            owner.getOriginal()
+                    .node
+                    .getNodeEngine()
+                    .getOperationService()
+                    .executeOnPartitions(partition -> (Runnable) RELEASED::join, partitions);
+            return value;
+        }
+    }
+
     private static final class Watching extends Negating implements ReadOnly {}
 
     /** Turns into the name of the thread that deserializes it. */
@@ -147,16 +169,7 @@ class SerializedMapsTest {
                             type-name: %s
                             columns: {full_name: {field: name}}
                         """.formatted(shared.shards().secrets().owner(), Customer.class.getName()));
-        Config config = new Config()
-                .setClusterName(UUID.randomUUID().toString())
-                .setProperty("hazelcast.socket.bind.any", "false")
-                .setProperty("hazelcast.phone.home.enabled", "false")
-                .setProperty("hazelcast.wait.seconds.before.join", "0");
-        config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
-        config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
-        config.getMapConfig("routed")
-                .setTimeToLiveSeconds(5)
-                .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
+        Config config = memberConfig(UUID.randomUUID().toString());
         member = Throughline.open(settings, new SimpleMeterRegistry())
                 .nearCache("near")
                 .nearCache("destroyed")
@@ -172,6 +185,21 @@ class SerializedMapsTest {
                         + member.getCluster().getLocalMember().getAddress().getPort());
         client = HazelcastClient.newHazelcastClient(clientConfig);
         grid = ResilientGrid.open(client, settings, new SimpleMeterRegistry());
+    }
+
+    private static Config memberConfig(String cluster) {
+        Config config = new Config()
+                .setClusterName(cluster)
+                .setProperty("hazelcast.socket.bind.any", "false")
+                .setProperty("hazelcast.phone.home.enabled", "false")
+                .setProperty("hazelcast.wait.seconds.before.join", "0");
+        config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
+        config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
+        config.getMapConfig("routed")
+                .setTimeToLiveSeconds(5)
+                .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
+        config.getNetworkConfig().getJoin().getTcpIpConfig().setEnabled(true);
+        return config;
     }
 
     @AfterAll
@@ -349,6 +377,47 @@ class SerializedMapsTest {
         with(
                 new BrieflyFree(),
                 () -> assertThat(map.replace("seat", "free", "mine")).isEqualTo(new Decision<>(false, "held")));
+    }
+
+    /** Hazelcast repeats a member's call on the next owner, where it finds its own value. */
+    @Test
+    void an_intercepted_put_if_absent_is_applied_if_its_owner_dies_after_the_store() {
+        Config config = memberConfig(member.getConfig().getClusterName()).setInstanceName("doomed");
+        config.getNetworkConfig()
+                .getJoin()
+                .getTcpIpConfig()
+                .addMember("127.0.0.1:"
+                        + member.getCluster().getLocalMember().getAddress().getPort());
+        HazelcastInstance doomed =
+                Throughline.open(settings, new SimpleMeterRegistry()).join(config);
+        try (ResilientGrid embedded = ResilientGrid.open(member, settings, new SimpleMeterRegistry())) {
+            String key = await().atMost(Duration.ofSeconds(60))
+                    .until(
+                            shared::freshKey,
+                            fresh -> doomed.getCluster()
+                                            .getLocalMember()
+                                            .equals(member.getPartitionService()
+                                                    .getPartition(fresh)
+                                                    .getOwner())
+                                    && member.getPartitionService().isClusterSafe());
+            with(new Stalling(), () -> {
+                var decision = embedded.map("intercepted").putIfAbsentAsync(key, key);
+                String row = "SELECT key FROM intercepted.entries WHERE key = ? AND value IS NOT NULL";
+                await().until(() -> SHARDS.stream()
+                        .anyMatch(shard -> !shared.sql(shard, "serialized")
+                                .column(row, key)
+                                .isEmpty()));
+                var unused = decision.whenComplete((answer, failure) -> Stalling.RELEASED.complete(null));
+
+                doomed.getLifecycleService().terminate();
+
+                assertThat(decision).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(new Decision<>(true, null));
+            });
+        } finally {
+            Stalling.RELEASED.complete(null);
+            doomed.getLifecycleService().terminate();
+            await().atMost(Duration.ofSeconds(60)).until(member.getPartitionService()::isClusterSafe);
+        }
     }
 
     private void with(MapInterceptor interceptor, Runnable calls) {
