@@ -61,7 +61,7 @@ record SqlText(NumberText numbers, TimeText times) {
         return switch ((Special) type) {
             case SHORT_NUMERIC -> NOT_FINITE.matcher(text).matches() ? text : numbers.unambiguous(text);
             case TIMETZ -> times.timeWithOffset(text);
-            case INTERVAL -> IN_INTERVAL.matcher(text).replaceAll(part -> partOfInterval(part.group()));
+            case INTERVAL -> interval(text);
         };
     }
 
@@ -79,6 +79,13 @@ record SqlText(NumberText numbers, TimeText times) {
             case TIMESTAMPTZ -> times.timestamp(text);
             case BOOLEAN, TEXT, UUID, BYTEA, JSON, OTHER -> text;
         };
+    }
+
+    /** ISO 8601 allows both decimal marks and no groups of digits, so PT1.234S has one meaning in every country. */
+    private String interval(String text) {
+        return text.startsWith("P")
+                ? text.replace(',', '.')
+                : IN_INTERVAL.matcher(text).replaceAll(part -> partOfInterval(part.group()));
     }
 
     private String partOfInterval(String part) {

@@ -87,6 +87,8 @@ class SqlTextTest {
             length  | 1,5 hours                            | 01:30
             length  | 1 000 hours                          | 1000:00
             length  | 1.000 days,2 mons -00:00:01,250      | 2 mons 1000 days -00:00:01.25
+            length  | PT1.234S                             | 00:00:01.234
+            length  | P1DT1,5H                             | 1 day 01:30
             length  | P0001-02-03T04:05:06                 | 1 year 2 mons 3 days 04:05:06
             counts  | [0:1]={15.000,2}                     | [0:1]={15000,2}
             total   | 15.000                               | 15000
