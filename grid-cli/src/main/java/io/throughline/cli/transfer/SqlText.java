@@ -25,6 +25,9 @@ record SqlText(NumberText numbers, TimeText times) {
     private static final Pattern IN_INTERVAL = Pattern.compile(
             ":\\d++(?:[.,]\\d++)?|(?:(?<![\\p{L}.,])[.,])?\\d++(?:[.,'\u2019]\\d++|\\h\\d{3}(?![\\d:])){0,40}");
 
+    /** The SQL standard negates all parts of '-3 4:05:06', and PostgreSQL by default only the days. */
+    private static final Pattern ONE_SIGN_FOR_ALL = Pattern.compile("-[\\d-]++\\s[\\d\\s]++:[\\d:.,]++");
+
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
     private static final Pattern COMMA_IN_DIGITS = Pattern.compile("\\d,\\d");
     private static final Set<SqlType> WITH_FRACTIONS = Set.of(
@@ -83,6 +86,10 @@ record SqlText(NumberText numbers, TimeText times) {
 
     /** ISO 8601 allows both decimal marks and no groups of digits, so PT1.234S has one meaning in every country. */
     private String interval(String text) {
+        if (ONE_SIGN_FOR_ALL.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                    "its minus sign may apply to the first part or to all parts. Give each part a sign, as in -3 -4:05:06");
+        }
         return text.startsWith("P")
                 ? text.replace(',', '.')
                 : IN_INTERVAL.matcher(text).replaceAll(part -> partOfInterval(part.group()));

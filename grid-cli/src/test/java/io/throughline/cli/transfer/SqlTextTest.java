@@ -89,6 +89,7 @@ class SqlTextTest {
             length  | 1.000 days,2 mons -00:00:01,250      | 2 mons 1000 days -00:00:01.25
             length  | PT1.234S                             | 00:00:01.234
             length  | P1DT1,5H                             | 1 day 01:30
+            length  | -3 -4:05:06                          | -3 days -04:05:06
             length  | P0001-02-03T04:05:06                 | 1 year 2 mons 3 days 04:05:06
             counts  | [0:1]={15.000,2}                     | [0:1]={15000,2}
             total   | 15.000                               | 15000
@@ -113,6 +114,7 @@ class SqlTextTest {
             false | total  | 15.000                   | --decimal-mark
             false | cost   | 1.200                    | --decimal-mark
             false | cost   | $12,50                   | --decimal-mark
+            false | length | -3 4:05:06               | Give each part a sign
             false | length | 1,5 hours                | --decimal-mark
             false | days   | [01.02.2026,)            | --date-order
             false | slot   | [2026-07-01 10:00,)      | --time-zone
