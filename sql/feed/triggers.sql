@@ -55,7 +55,7 @@ DECLARE
     wanted record;
 BEGIN
     -- Writers queue up behind a CREATE TRIGGER that waits for its lock.
-    SET LOCAL lock_timeout = '2s';
+    SET LOCAL lock_timeout = '${lock_wait}ms';
     FOR wanted IN
         SELECT * FROM (
             VALUES (watched, 'throughline_row', 'UPDATE OR DELETE', 'FOR EACH ROW ' || outside, by_row),
@@ -63,6 +63,10 @@ BEGIN
                 (watched, 'throughline_delete', 'DELETE', 'REFERENCING OLD TABLE AS throughline_old ' || outside, NOT by_row)
             UNION SELECT coalesce(part.relid, watched), 'throughline_truncate', 'TRUNCATE', '', true
                 FROM (SELECT) AS one LEFT JOIN pg_partition_tree(watched) AS part ON true
+                -- A partition does not inherit its parent's grants. Members also see its TRUNCATE in the catalog, a second later.
+                WHERE coalesce(part.relid, watched) = watched OR (
+                    SELECT has_table_privilege(oid, 'TRIGGER') AND has_schema_privilege(relnamespace, 'USAGE')
+                    FROM pg_class WHERE oid = part.relid)
         ) AS all_triggers (relation, name, events, clauses, needed)
         WHERE needed AND NOT EXISTS (
             SELECT FROM pg_trigger WHERE tgrelid = relation AND tgname = name AND tgfoid = '${function}'::regproc)

@@ -2,6 +2,7 @@ package io.throughline.member.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.config.Config;
+import com.hazelcast.config.InvalidConfigurationException;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NetworkConfig;
 import io.throughline.mapstore.GridConfigException;
@@ -12,6 +13,7 @@ import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.internal.ServerFindings;
 import io.throughline.member.config.HazelcastYaml;
+import io.throughline.member.config.MemberJars;
 import io.throughline.member.config.MemberSettings;
 import io.throughline.member.pages.GridFigures;
 import io.throughline.member.pages.HealthUrl;
@@ -56,9 +58,34 @@ public final class Doctor {
         return new Doctor(configDirectory, progress).examine(members, health, puts);
     }
 
+    /**
+     * Returns why a member would not start from this folder, or would leave a map out of service, each reason with the way out. What the
+     * member's own migration would create is not missed.
+     */
+    public static List<String> obstaclesToStart(Path configDirectory) {
+        return obstaclesToStart(
+                configDirectory, settings(configDirectory, List.of()).throughlineYaml());
+    }
+
+    /** As {@link #obstaclesToStart(Path)}, with another file in place of the folder's throughline.yaml. */
+    public static List<String> obstaclesToStart(Path configDirectory, Path throughlineYaml) {
+        MemberSettings settings = settings(configDirectory, List.of());
+        try {
+            GridConfig grid = new GridConfigReader().read(throughlineYaml);
+            Config hazelcast = HazelcastYaml.load(settings);
+            MemberJars.load(settings.memberJars()).ifPresent(hazelcast::setClassLoader);
+            return Inspection.obstaclesToStart(hazelcast, grid);
+        } catch (GridConfigException | MemberStartException | InvalidConfigurationException unusable) {
+            return List.of(String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private static MemberSettings settings(Path configDirectory, List<String> members) {
+        return new MemberSettings(configDirectory, "doctor", null, null, members, "127.0.0.1", 0, null);
+    }
+
     private Diagnosis examine(List<String> givenMembers, List<MemberPages> health, double puts) {
-        MemberSettings settings =
-                new MemberSettings(configDirectory, "doctor", null, null, givenMembers, "127.0.0.1", 0, null);
+        MemberSettings settings = settings(configDirectory, givenMembers);
         progress.accept("settings");
         try {
             GridConfig grid = read(settings.throughlineYaml());

@@ -2,6 +2,7 @@ package io.throughline.mapstore.admin;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape.Kind;
@@ -87,5 +88,22 @@ public final class Inspection {
     /** Returns the kind of a built-in type, by its name in {@code pg_type}. */
     public static Kind kindOf(String type) {
         return UserTables.kindOf(type);
+    }
+
+    /**
+     * Runs the checks of a member's start, and returns why it would be refused or would leave a map out of service.
+     *
+     * @param hazelcast is completed by this call, as it is when a member starts
+     */
+    public static List<String> obstaclesToStart(Config hazelcast, GridConfig grid) {
+        List<String> obstacles = new ArrayList<>();
+        try {
+            HazelcastSettings.complete(hazelcast, grid);
+            HazelcastSettings.check(hazelcast, grid);
+        } catch (StartRefusedException refused) {
+            obstacles.add(String.valueOf(refused.getMessage()));
+        }
+        obstacles.addAll(ServerCheck.obstaclesToStart(grid));
+        return obstacles;
     }
 }

@@ -86,9 +86,17 @@ public final class SchemaCheck {
     private CheckedGrid run() {
         try (ShardSessions sessions =
                 connector(config, config.connections().startTimeout()).open(config.shards())) {
-            refuse(sessions, this::gridTables);
+            OwnTables tables = new OwnTables(config, false);
+            refuse(
+                    sessions,
+                    (shard, connection) -> Stream.concat(
+                                    DatabaseCheck.logging(shard).on(connection).stream(),
+                                    tables.ofGrid(connection).stream())
+                            .toList());
             CheckedGrid grid = agreed(sessions);
-            refuse(sessions, this::mapTables);
+            refuse(
+                    sessions,
+                    (shard, connection) -> tables.ofMaps(connection, warning -> log.warn("{}: {}", shard, warning)));
             // The member starts nevertheless: it serves reads and other maps, and each write checks for itself.
             sessions.onEach("looking at its replication", connection -> ShardProbe.faults(connection, config))
                     .forEach((shard, faults) -> faults.forEach(fault -> log.warn("{}: {}", shard, fault.text())));
@@ -109,43 +117,9 @@ public final class SchemaCheck {
         refusals.throwIfAny();
     }
 
-    private List<String> gridTables(String shard, Connection connection) throws SQLException {
-        List<String> reasons = new ArrayList<>(DatabaseCheck.logging(shard).on(connection));
-        for (TableCheck table : ExpectedTables.ofGrid(config)) {
-            reasons.addAll(table.on(connection, config));
-        }
-        return reasons;
-    }
-
     private CheckedGrid agreed(ShardSessions sessions) {
         Map<String, GridRecord> records = sessions.onEach("reading throughline.grid", GridTables::read);
         Refusals refusals = new Refusals();
         return new GridAgreement(config, records).complete(refusals).orElseThrow(refusals::exception);
-    }
-
-    /** What is wrong with the tables of one shard, or that they are missing. */
-    static List<String> tables(String shard, Connection connection, GridConfig config) throws SQLException {
-        List<String> reasons = new ArrayList<>();
-        for (TableCheck table : Stream.concat(
-                        ExpectedTables.ofGrid(config).stream(),
-                        config.createdTables().stream().map(ExpectedTables::of))
-                .toList()) {
-            reasons.addAll(table.on(connection, config));
-        }
-        reasons.addAll(StrandedRows.on(connection, config).refusals());
-        reasons.addAll(UserTables.on(connection, config, UserTables.of(shard, config.maps()))
-                .refusals(config));
-        return reasons;
-    }
-
-    private List<String> mapTables(String shard, Connection connection) throws SQLException {
-        List<String> reasons = new ArrayList<>();
-        for (GridMapConfig map : config.createdTables()) {
-            reasons.addAll(ExpectedTables.of(map).on(connection, config));
-        }
-        StrandedRows stranded = StrandedRows.on(connection, config);
-        stranded.warnings().forEach(warning -> log.warn("{}: {}", shard, warning));
-        reasons.addAll(stranded.refusals());
-        return reasons;
     }
 }

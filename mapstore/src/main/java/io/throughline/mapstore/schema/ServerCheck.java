@@ -2,9 +2,11 @@ package io.throughline.mapstore.schema;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.ShardConfig;
@@ -16,11 +18,13 @@ import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Looks at every server of every shard, with the grid's own roles, for what keeps a member from starting or breaks a promise.
@@ -35,14 +39,27 @@ public final class ServerCheck {
     private static final String MAY_MAKE_SCHEMAS = """
             SELECT FROM pg_roles WHERE rolname = ? AND has_database_privilege(oid, current_database(), 'CREATE')""";
 
+    /** The checks whose faults stop a starting member, or take a map out of service. */
+    private static final Set<String> OF_START = Set.of("rights", "tables", "grid");
+
+    private enum Purpose {
+        /** The servers have just been prepared, and may lack the grid's tables. */
+        SETUP,
+        NEXT_START,
+        DOCTOR
+    }
+
     private final GridConfig config;
+    private final Purpose purpose;
     private final boolean thorough;
+    private final Map<String, GridRecord> records = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
     private final Map<String, Long> clocks = new LinkedHashMap<>();
 
-    private ServerCheck(GridConfig config, boolean thorough) {
+    private ServerCheck(GridConfig config, Purpose purpose) {
         this.config = config;
-        this.thorough = thorough;
+        this.purpose = purpose;
+        this.thorough = purpose == Purpose.DOCTOR;
     }
 
     /** What keeps a member from starting or from taking safe writes, each with shard, server and the way out. */
@@ -56,7 +73,7 @@ public final class ServerCheck {
     }
 
     private static List<String> brief(GridConfig config, boolean warnings) {
-        ServerCheck check = new ServerCheck(config, false);
+        ServerCheck check = new ServerCheck(config, Purpose.SETUP);
         config.shards().forEach(check::inspect);
         return check.findings.stream()
                 .filter(finding -> finding.level() != Level.FINE)
@@ -67,17 +84,56 @@ public final class ServerCheck {
 
     /** The same, and what a member starts with nevertheless: clocks, disks, tables, settings that cost speed. */
     public static ServerFindings inspect(GridConfig config) {
+        return inspect(config, Purpose.DOCTOR);
+    }
+
+    /** Returns why a member would refuse to start, or leave a map out of service. What its migration would create is not missed. */
+    public static List<String> obstaclesToStart(GridConfig config) {
+        try {
+            SchemaCheck.connector(config, Duration.ZERO).open(config.shards()).close();
+        } catch (StartRefusedException unreachable) {
+            return String.valueOf(unreachable.getMessage())
+                    .lines()
+                    .skip(1)
+                    .map(String::strip)
+                    .toList();
+        }
+        return inspect(config, Purpose.NEXT_START).findings().stream()
+                .filter(finding -> finding.level() == Level.BREAKS_PROMISE && OF_START.contains(finding.check()))
+                .map(finding -> finding.subject() + ": " + finding.text())
+                .toList();
+    }
+
+    private static ServerFindings inspect(GridConfig config, Purpose purpose) {
         List<ServerCheck> checks = config.shards().parallelStream()
                 .map(shard -> {
-                    ServerCheck check = new ServerCheck(config, true);
+                    ServerCheck check = new ServerCheck(config, purpose);
                     check.inspect(shard);
                     return check;
                 })
                 .toList();
-        Map<String, Long> clocks = new LinkedHashMap<>();
-        checks.forEach(check -> clocks.putAll(check.clocks));
-        return new ServerFindings(
-                checks.stream().flatMap(check -> check.findings.stream()).toList(), clocks);
+        ServerCheck all = new ServerCheck(config, purpose);
+        for (ServerCheck check : checks) {
+            all.findings.addAll(check.findings);
+            all.clocks.putAll(check.clocks);
+            all.records.putAll(check.records);
+        }
+        all.compareShards();
+        return new ServerFindings(all.findings, all.clocks);
+    }
+
+    private void compareShards() {
+        if (!records.keySet().containsAll(config.shardNames())) {
+            return; // A finding says why a shard could not be read.
+        }
+        Refusals refusals = new Refusals();
+        GridAgreement agreement = new GridAgreement(config, records);
+        if (config.migration() == null) {
+            agreement.complete(refusals);
+        } else {
+            agreement.refuseUnlessCompletable(refusals);
+        }
+        refusals.reasons().forEach(reason -> fault(config.file().toString(), "grid", reason));
     }
 
     private void fault(String subject, String check, String text) {
@@ -170,17 +226,26 @@ public final class ServerCheck {
                 })
                 .on(connection)
                 .forEach(reason -> fault(where, "rights", reason));
-        if (thorough) {
-            for (String reason : SchemaCheck.tables(shard, connection, config)) {
-                fault(where, "tables", reason);
-            }
-        } else {
-            // The grid's own tables may be missing, because the first member creates them.
-            UserTables.on(connection, config, UserTables.of(shard, config.maps()))
-                    .refusals(config)
-                    .forEach(reason -> fault(where, "tables", reason));
-        }
         MigrationConfig migration = config.migration();
+        if (purpose != Purpose.SETUP) {
+            OwnTables tables = new OwnTables(config, purpose == Purpose.NEXT_START && migration != null);
+            tables.all(connection).forEach(reason -> fault(where, "tables", reason));
+            if (tables.ofGrid(connection).isEmpty()) {
+                records.put(shard, GridTables.read(connection));
+            }
+        }
+        MapChecks maps = MapChecks.on(connection, config, shard);
+        maps.faults().values().stream().flatMap(List::stream).forEach(reason -> fault(where, "tables", reason));
+        if (thorough) {
+            Stream.concat(config.createdTables().stream(), maps.usable().stream())
+                    .filter(GridMapConfig::isWatched)
+                    .forEach(map -> look(
+                            where,
+                            "triggers",
+                            Level.BREAKS_PROMISE,
+                            () -> MapChecks.feedFaults(connection, map)
+                                    .forEach(reason -> fault(where, "triggers", reason))));
+        }
         if (migration != null) {
             lookAtOwner(where, host, migration.credentials(), connection);
         }
@@ -190,7 +255,7 @@ public final class ServerCheck {
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(MAY_MAKE_SCHEMAS)) {
             statement.setString(1, owner.user());
-            if (!statement.executeQuery().next()) {
+            if (!statement.executeQuery().next() && (purpose != Purpose.NEXT_START || lacksSchema(connection))) {
                 fault(
                         where,
                         "rights",
@@ -204,6 +269,11 @@ public final class ServerCheck {
         } catch (SQLException e) {
             fault(where, "rights", closed(owner.user(), "migration", e));
         }
+    }
+
+    private boolean lacksSchema(Connection connection) throws SQLException {
+        List<String> schemas = Queries.column(connection, "SELECT nspname FROM pg_namespace");
+        return config.tables().stream().anyMatch(map -> !schemas.contains(map.schema()));
     }
 
     private String closed(String role, String section, SQLException e) {

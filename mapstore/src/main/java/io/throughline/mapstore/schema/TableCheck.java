@@ -55,7 +55,23 @@ final class TableCheck {
     }
 
     List<String> on(Connection connection, GridConfig config) throws SQLException {
-        Map<String, String> found = columns(connection);
+        return compare(columns(connection, table), connection, config);
+    }
+
+    /** Returns what would still be wrong after a migration, which fills a new schema and adds the column of {@code entry-ttl: row}. */
+    List<String> afterMigration(Connection connection, GridConfig config) throws SQLException {
+        if (columns(connection, SchemaHistory.TABLE).isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> found = columns(connection, table);
+        if (!found.isEmpty() && columnTypes.containsKey(END)) {
+            found.putIfAbsent(END, columnTypes.get(END));
+        }
+        return compare(found, connection, config);
+    }
+
+    private List<String> compare(Map<String, String> found, Connection connection, GridConfig config)
+            throws SQLException {
         if (found.isEmpty()) {
             return List.of("has no table " + name()
                     + ". Run grid-member migrate, or start one member with a migration block in " + config.file()
@@ -78,7 +94,7 @@ final class TableCheck {
      * one kind of bytes for the other.
      */
     Optional<String> onFormats(Connection connection, GridConfig config) throws SQLException {
-        Map<String, String> found = columns(connection);
+        Map<String, String> found = columns(connection, table);
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -143,11 +159,11 @@ final class TableCheck {
                 + String.join(" ", grants);
     }
 
-    private Map<String, String> columns(Connection connection) throws SQLException {
+    private Map<String, String> columns(Connection connection, String relation) throws SQLException {
         Map<String, String> columns = new LinkedHashMap<>();
         try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
             statement.setString(1, schema);
-            statement.setString(2, table);
+            statement.setString(2, relation);
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
                     columns.put(rows.getString(1), rows.getString(2));

@@ -26,18 +26,34 @@ public final class UserTables {
      * What one shard has.
      *
      * @param maps those whose tables fit, completed with their shapes
-     * @param faults why the others do not, each with the way out
+     * @param unfit why the others do not, each reason with the way out, by the maps' names
      * @param grants the statements that give the members' role the rights that it lacks, by the maps' names
      */
-    record Found(Map<String, GridMapConfig> maps, List<String> faults, Map<String, List<String>> grants) {
+    record Found(Map<String, GridMapConfig> maps, Map<String, List<String>> unfit, Map<String, List<String>> grants) {
 
-        /** Returns everything that keeps a member from starting. */
+        private void add(GridMapConfig map, String fault) {
+            unfit.computeIfAbsent(map.name(), name -> new ArrayList<>()).add(map.setting() + ": " + fault);
+        }
+
+        List<String> faults() {
+            return unfit.values().stream().flatMap(List::stream).toList();
+        }
+
+        /** Returns everything that keeps the maps from being used. */
         List<String> refusals(GridConfig config) {
-            List<String> refusals = new ArrayList<>(faults);
-            grants.forEach((map, statements) -> refusals.add(
-                    "maps." + map + ": role " + config.database().credentials().user()
-                            + " lacks rights. Run as the table's owner: " + String.join("; ", statements)
-                            + "; A map with read-only: true needs only SELECT"));
+            return config.maps().stream()
+                    .flatMap(map -> refusals(config, map).stream())
+                    .toList();
+        }
+
+        List<String> refusals(GridConfig config, GridMapConfig map) {
+            List<String> refusals = new ArrayList<>(unfit.getOrDefault(map.name(), List.of()));
+            List<String> statements = grants.get(map.name());
+            if (statements != null) {
+                refusals.add(map.setting() + ": role "
+                        + config.database().credentials().user() + " lacks rights. Run as the table's owner: "
+                        + String.join("; ", statements) + "; A map with read-only: true needs only SELECT");
+            }
             return refusals;
         }
     }
@@ -92,11 +108,11 @@ public final class UserTables {
     }
 
     static Found on(Connection connection, GridConfig config, List<GridMapConfig> maps) throws SQLException {
-        Found found = new Found(new HashMap<>(), new ArrayList<>(), new LinkedHashMap<>());
+        Found found = new Found(new HashMap<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
         Map<String, GridMapConfig> mapByOid = new HashMap<>();
         Map<String, String> mapByTable = new HashMap<>();
         for (GridMapConfig map : maps) {
-            Consumer<String> fault = reason -> found.faults().add(map.setting() + ": " + reason);
+            Consumer<String> fault = reason -> found.add(map, reason);
             UserTableConfig settings = Objects.requireNonNull(map.userTable());
             UserTableCatalog catalog =
                     find(connection, config, settings.table(), fault).orElse(null);
@@ -126,29 +142,30 @@ public final class UserTables {
                 found.grants().put(map.name(), grants);
             }
         }
-        found.faults().addAll(watchedWithinEachOther(connection, mapByOid));
+        refuseWatchedWithinEachOther(connection, mapByOid, found);
         return found;
     }
 
     /** No trigger notes a member's put, so a map on a table would not see one that went through the map on its partition. */
-    private static List<String> watchedWithinEachOther(Connection connection, Map<String, GridMapConfig> mapByOid)
-            throws SQLException {
-        List<String> faults = new ArrayList<>();
+    private static void refuseWatchedWithinEachOther(
+            Connection connection, Map<String, GridMapConfig> mapByOid, Found found) throws SQLException {
         if (mapByOid.values().stream().noneMatch(GridMapConfig::isWatched)) {
-            return faults;
+            return;
         }
         for (Map.Entry<String, GridMapConfig> part : mapByOid.entrySet()) {
             for (String ancestor : Queries.column(
                     connection, "SELECT relid::oid FROM pg_partition_ancestors(?::oid)", part.getKey())) {
                 GridMapConfig whole = ancestor.equals(part.getKey()) ? null : mapByOid.get(ancestor);
                 if (whole != null && (whole.isWatched() || part.getValue().isWatched())) {
-                    faults.add(
-                            part.getValue().setting() + ": its table is a partition of the table of " + whole.setting()
-                                    + ", and neither map would see the other's puts at once. Remove one of them");
+                    String harm = ", and neither map would see the other's puts at once. Remove one of them";
+                    found.add(part.getValue(), "its table is a partition of the table of " + whole.setting() + harm);
+                    found.add(
+                            whole,
+                            "a partition of its table is the table of "
+                                    + part.getValue().setting() + harm);
                 }
             }
         }
-        return faults;
     }
 
     private static Optional<UserTableCatalog> find(

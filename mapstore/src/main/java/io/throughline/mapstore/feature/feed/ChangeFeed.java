@@ -6,6 +6,7 @@ import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.ChangeNotes;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.TableCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

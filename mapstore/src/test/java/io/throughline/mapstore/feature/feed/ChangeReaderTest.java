@@ -15,6 +15,7 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.schema.UserTables;
+import io.throughline.mapstore.table.TableCatalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

@@ -1,7 +1,6 @@
-package io.throughline.mapstore.feature.feed;
+package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.table.ChangeNotes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,7 +13,7 @@ import java.sql.SQLException;
  * @param fingerprint changes with the table's files, columns, partitions and triggers, also if a trigger is disabled and enabled again
  * @param watched whether every update and delete fires a trigger of ours
  */
-record TableCatalog(String fingerprint, boolean watched) {
+public record TableCatalog(String fingerprint, boolean watched) {
 
     /**
      * Takes no lock on the table, as pg_partition_tree would. In tgtype, 1 is FOR EACH ROW, 8 is DELETE and 16 is UPDATE. A subscription fires
@@ -43,7 +42,7 @@ record TableCatalog(String fingerprint, boolean watched) {
                     ' ' ORDER BY attnum) AS types
                 FROM pg_attribute LEFT JOIN pg_type ON pg_type.oid = atttypid WHERE attrelid = relation AND attnum > 0) AS columns""";
 
-    static TableCatalog read(Connection connection, GridMapConfig map) throws SQLException {
+    public static TableCatalog read(Connection connection, GridMapConfig map) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(QUERY)) {
             statement.setString(1, map.table());
             statement.setString(2, ChangeNotes.function(map));
