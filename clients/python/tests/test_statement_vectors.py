@@ -97,7 +97,7 @@ def test_the_sql_and_its_parameters_are_those_of_the_vectors(formats):
 def test_the_sql_on_a_users_table_is_that_of_the_vectors(case, key_format, value):
     columns = (
         TableColumn("id", "id", "int8", False, False),
-        TableColumn('100% "sure"?', "share", "numeric", False, True),
+        TableColumn('100% "sure"?', "share", "numeric", False, True, True),
         TableColumn("tags", "tags", "", True, True),
         TableColumn("total", "total", "", False, False),
     )

@@ -36,6 +36,11 @@ CREATE VIEW names AS SELECT id, name FROM customers;
 CREATE TABLE records (id integer PRIMARY KEY, name text, visits integer DEFAULT 1);
 CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
 CREATE TRIGGER skip BEFORE DELETE ON devices FOR EACH ROW EXECUTE FUNCTION skip();
+CREATE TABLE writer (zone text);
+CREATE TABLE books (id serial PRIMARY KEY, title text UNIQUE);
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql
+    AS $$ BEGIN INSERT INTO writer VALUES (current_setting('TimeZone')); RETURN NULL; END $$;
+CREATE TRIGGER note AFTER INSERT OR UPDATE ON books FOR EACH ROW EXECUTE FUNCTION note();
 GRANT ALL ON ALL TABLES IN SCHEMA public TO throughline;
 GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO throughline;
 GRANT USAGE ON SCHEMA public TO throughline;
@@ -48,6 +53,7 @@ MAPS = f"""\
     value-format: json
     columns: {{"100% sure?": {{field: share}}, secret: {{omit: true}}}}
   odd: {{table: 'public."Odd %s {{table}}?"', shard: {SHARD}, value-format: json, key-column: code}}
+  books: {{table: books, shard: {SHARD}, value-format: json, key-column: title}}
   tickets: {{table: tickets, shard: {SHARD}, value-format: json}}
   devices: {{table: devices, shard: {SHARD}, value-format: json}}
   names: {{table: names, shard: {SHARD}, value-format: json, key-column: id}}
@@ -206,6 +212,29 @@ def test_odd_names_and_a_key_column_of_text(resilient):
     assert odd.put_if_absent("abc", value()).current.loads() == {"number": 1, "code": "abc", "waits": ["1 day"]}
     with pytest.raises(RefusedError, match="KEY_INVALID"):
         odd.put("abc ", value())
+
+
+def test_a_trigger_has_the_search_path_and_the_zone_of_the_database(resilient, database):
+    books = resilient.map("books")
+    assert books.put_if_absent("Emma", value()).applied
+    row = books.put_if_absent("Emma", value()).current
+    assert books.replace("Emma", row, row).applied
+    assert database.execute("SELECT DISTINCT zone FROM public.writer").fetchall() == [("Asia/Tokyo",)]
+
+
+def test_a_zone_from_the_environment_is_warned_of(resilient, monkeypatch, caplog):
+    monkeypatch.setenv("PGTZ", "Europe/Lisbon")
+    resilient.map("books")
+    assert "time zone Europe/Lisbon" in caplog.text
+
+
+def test_a_write_takes_no_value_from_under_a_sequence(resilient):
+    books = resilient.map("books")
+    with pytest.raises(RefusedError, match="column id takes its values from a sequence"):
+        books.put_if_absent("Ulysses", value(id=900))
+    assert books.put_if_absent("Ulysses", value()).applied
+    with pytest.raises(RefusedError, match="column id takes its values from a sequence"):
+        books.replace("Ulysses", books.put_if_absent("Ulysses", value()).current, value(id=900))
 
 
 def test_a_write_that_a_trigger_skips_is_reported(resilient):

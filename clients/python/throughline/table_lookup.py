@@ -5,6 +5,7 @@ Members judge whether a table fits, and do not start if it does not. The client 
 
 from __future__ import annotations
 
+import logging
 import re
 import time
 from dataclasses import replace
@@ -20,7 +21,12 @@ from throughline.settings import KeyFormat, MapSettings, Settings
 from throughline.table_settings import UserTable
 from throughline.table_shape import TableColumn, TableShape, quoted
 
+_log = logging.getLogger("throughline")
+
 _PAUSE_SECONDS = 0.5
+
+# libpq sends the variable PGTZ at the login, and no parameter of a connection overrides it.
+_CLIENTS_ZONE = "SELECT setting FROM pg_settings WHERE name = 'TimeZone' AND source = 'client'"
 
 _PART = r'("(?:[^"]|"")+"|[^".]+)'
 _NAME = re.compile(rf"(?:{_PART}\.)?{_PART}")
@@ -53,7 +59,9 @@ SELECT DISTINCT ON (attnum) attname AS name,
     coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true) AS deterministic,
     EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
         AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum) AS is_unique,
-    EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)) AS is_primary
+    EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)) AS is_primary,
+    EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey))
+        AS can_collide
 FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
 ORDER BY attnum, depth DESC"""
 
@@ -105,6 +113,13 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
             " with a deterministic collation. Set key-column as the members do."
         )
     (key,) = keys
+    for (zone,) in connection.execute(_CLIENTS_ZONE):
+        _log.warning(
+            "%s: PGTZ or PGOPTIONS makes this client run triggers, defaults and views in the time zone %s."
+            " Unset it to use the database's zone, as the members do.",
+            where,
+            zone,
+        )
     shape = TableShape(
         name=f"{quoted(schema)}.{quoted(name)}",
         key=key.name,
@@ -131,4 +146,6 @@ def _column(attribute: Any, table: UserTable, is_key: bool) -> TableColumn:
     if attribute.in_array and attribute.kind in _DOCUMENTS:
         # In JSON, the arrays inside an array of documents could not be told from its own dimensions.
         return TableColumn(attribute.name, rule.field, "", False, writable)
-    return TableColumn(attribute.name, rule.field, attribute.kind if attribute.kind in _KINDS else "", attribute.in_array, writable)
+    kind = attribute.kind if attribute.kind in _KINDS else ""
+    left_to_sequence = writable and attribute.from_sequence and attribute.can_collide and not table.allow_inserts
+    return TableColumn(attribute.name, rule.field, kind, attribute.in_array, writable, left_to_sequence)

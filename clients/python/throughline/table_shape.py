@@ -11,6 +11,7 @@ class TableColumn:
     field: the column's name in values.
     kind: the name of the base type, for an array that of its elements. It is empty if values travel as PostgreSQL's text.
     writable: whether a put writes the column. The key column is written from the key instead.
+    left_to_sequence: whether a put may only repeat the value that the row has.
     """
 
     name: str
@@ -18,6 +19,7 @@ class TableColumn:
     kind: str
     array: bool
     writable: bool
+    left_to_sequence: bool = False
 
 
 @dataclass(frozen=True)

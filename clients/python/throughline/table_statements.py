@@ -26,7 +26,7 @@ class TableStatements:
         self._shape = shape
         self._key_type = key_type
         self._name = shape.name.replace("%", "%%")
-        self.name_literal = ("E'" if "\\" in self._name else "'") + self._name.replace("\\", "\\\\").replace("'", "''") + "'"
+        self.name_literal = _literal(shape.name)
         self._table = f"{self._name} AS target"
         self._key = f"target.{_identifier(shape.key)}"
         self._keys = f"%(keys)s::{key_type}[]"
@@ -34,7 +34,12 @@ class TableStatements:
         self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
         self._admitted = f"(SELECT row.admitted[2] FROM {_GUARDS} WHERE {self._is_guard}) IS NOT NULL"
         fields = ", ".join(f"{_readable(column)} AS {_identifier(column.field)}" for column in shape.columns)
-        self._document = f"(SELECT row_to_json(fields.*)::text FROM (SELECT {fields}) AS fields)"
+        columns = ", ".join(f"target.{_identifier(column.name)}" for column in shape.columns)
+        # Only the printing is done in UTC, as UserLayout.java explains.
+        self._document = f"""(SELECT (ARRAY[set_config('TimeZone', 'UTC', true),
+            (SELECT row_to_json(fields.*)::text FROM (SELECT {fields}) AS fields), set_config('TimeZone', NULL, true)])[2]
+            FROM (SELECT {columns} OFFSET 0) AS target)"""
+        self._from_sequences = {column.name for column in shape.columns if column.left_to_sequence}
         self._source = f"""(SELECT batch.key, json_populate_record(ROW((NULL::{self._name}).*)::{self._name}, batch.document::json)
             AS fields FROM {self._batch} WHERE {self._admitted} OFFSET 0) AS source"""
 
@@ -68,7 +73,7 @@ class TableStatements:
         names, values = self._inserted(columns)
         merge = f"""MERGE INTO {self._table} USING {self._source}
             ON {self._key} = source.key AND {self._key} = ANY ({self._keys})
-            WHEN MATCHED THEN {"UPDATE " + _assignments(columns) if columns else "DO NOTHING"}
+            WHEN MATCHED THEN {"UPDATE " + self._assignments(columns) if columns else "DO NOTHING"}
             WHEN NOT MATCHED THEN INSERT {names} VALUES ({values})"""
         # A trigger may skip an update that changes nothing.
         unchanged = "row_to_json(json_populate_record(target.*, batch.document::json))::text = row_to_json(target.*)::text"
@@ -91,7 +96,7 @@ class TableStatements:
             WHERE {self._key} = source.key AND {self._key} = ANY ({self._keys}) AND {self._document} = %(expected)s"""
         if not columns:
             return self._remember_if_returned(f"SELECT source.key FROM {self._table}, {matching}")
-        return self._remember_if_returned(f"UPDATE {self._table} {_assignments(columns)} FROM {matching} RETURNING {self._key} AS key")
+        return self._remember_if_returned(f"UPDATE {self._table} {self._assignments(columns)} FROM {matching} RETURNING {self._key} AS key")
 
     def outcome(self) -> str:
         return f"""SELECT batch.id = ANY (coalesce(row.attempts, '{{}}')), coalesce(row.not_before, 0),
@@ -102,7 +107,21 @@ class TableStatements:
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
         names = ", ".join(_identifier(name) for name in (self._shape.key, *columns))
         key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
-        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([key, *(_field(name) for name in columns)])
+        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([key, *(self._new_value(name) for name in columns)])
+
+    def _new_value(self, column: str) -> str:
+        if column in self._from_sequences:
+            return f"throughline.refuse_sequence_value({_literal(column)}, {_field(column)})"
+        return _field(column)
+
+    def _assignments(self, columns: Sequence[str]) -> str:
+        return "SET " + ", ".join(f"{_identifier(name)} = {self._updated_value(name)}" for name in columns)
+
+    def _updated_value(self, column: str) -> str:
+        field = _field(column)
+        if column in self._from_sequences:
+            return f"CASE WHEN {field} = target.{_identifier(column)} THEN {field} ELSE {self._new_value(column)} END"
+        return field
 
     def _has_row(self, further: str) -> str:
         return f"EXISTS (SELECT FROM {self._table} WHERE {self._key} = batch.key{further} OFFSET 0)"
@@ -133,5 +152,5 @@ def _field(column: str) -> str:
     return f"(source.fields).{_identifier(column)}"
 
 
-def _assignments(columns: Sequence[str]) -> str:
-    return "SET " + ", ".join(f"{_identifier(name)} = {_field(name)}" for name in columns)
+def _literal(text: str) -> str:
+    return ("E'" if "\\" in text else "'") + text.replace("\\", "\\\\").replace("'", "''").replace("%", "%%") + "'"

@@ -2,6 +2,7 @@ package io.throughline.mapstore.admin;
 
 import io.throughline.mapstore.shard.ConnectionSource;
 import io.throughline.mapstore.shard.Pooler;
+import io.throughline.mapstore.shard.ZonelessLogin;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -13,6 +14,7 @@ public final class Poolers {
 
     /** @param driver has one host, a user and a password */
     public static DataSource sessionsOnly(PGSimpleDataSource driver) {
+        ZonelessLogin.putInto(driver);
         return (ConnectionSource) () -> Pooler.connect(driver, driver.getUser(), driver.getPassword());
     }
 

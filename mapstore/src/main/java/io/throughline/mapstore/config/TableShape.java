@@ -52,11 +52,34 @@ public record TableShape(
     /**
      * @param field the column's name in values
      * @param writable whether a put writes the column. The key column is written from the key instead.
+     * @param leftToSequence whether a put may only repeat the value that the row has
+     * @param type tells apart the types of the kind {@link Kind#OTHER}
      */
-    public record Column(String name, String field, Kind kind, boolean array, boolean notNull, boolean writable) {
+    public record Column(
+            String name,
+            String field,
+            Kind kind,
+            boolean array,
+            boolean notNull,
+            boolean writable,
+            boolean leftToSequence,
+            BaseType type) {
+
+        /** Makes a column that no catalog has described, such as one of a file. */
+        public Column(String name, String field, Kind kind, boolean array, boolean notNull, boolean writable) {
+            this(name, field, kind, array, notNull, writable, false, new BaseType("pg_catalog", "text", false));
+        }
 
         public String quotedName() {
             return quoted(name);
+        }
+    }
+
+    /** The type under a column's domains, or that of its elements, by its name in {@code pg_type}. */
+    public record BaseType(String schema, String name, boolean isEnum) {
+
+        public String quotedName() {
+            return quoted(schema) + "." + quoted(name);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.TableShape.BaseType;
 import io.throughline.mapstore.config.TableShape.Kind;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -40,7 +41,7 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
      * @param computed whether PostgreSQL refuses a value for the column
      * @param unique whether an index keeps this column alone unique at all times
      * @param primary whether the column is part of the primary key
-     * @param computesDefault whether the column has a default that is not a constant
+     * @param canCollide whether the column is part of a unique index or of an exclusion constraint
      */
     record Attribute(
             String name,
@@ -54,7 +55,8 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             boolean deterministic,
             boolean unique,
             boolean primary,
-            boolean computesDefault) {}
+            boolean canCollide,
+            BaseType type) {}
 
     private static final String RELATION = """
             SELECT class.oid, nspname, relname, relkind, relpersistence <> 'p', relrowsecurity,
@@ -87,8 +89,8 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
                     AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum),
                 EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
-                attgenerated = '' AND EXISTS (SELECT FROM pg_attrdef WHERE adrelid = attrelid AND adnum = attnum
-                    AND NOT starts_with(adbin::text, '{CONST '))
+                EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey)),
+                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e'
             FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
             ORDER BY attnum, depth DESC""".formatted(SEQUENCES);
 
@@ -176,7 +178,9 @@ record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                             row.getBoolean(9),
                             row.getBoolean(10),
                             row.getBoolean(11),
-                            row.getBoolean(12)));
+                            row.getBoolean(12),
+                            new BaseType(
+                                    row.getString(13), (asText ? "_" : "") + row.getString(14), row.getBoolean(15))));
                 }
             }
         }

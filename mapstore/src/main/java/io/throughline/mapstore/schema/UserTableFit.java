@@ -5,7 +5,6 @@ import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
-import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.UserTableConfig.ColumnRule;
 import io.throughline.mapstore.schema.UserTableCatalog.Attribute;
@@ -62,16 +61,6 @@ final class UserTableFit {
     /** Returns sentences whose subject is the table, each with the way out. */
     List<String> faults() {
         return faults;
-    }
-
-    /** Returns the columns whose defaults, such as {@code now()}, may depend on the session's time zone. */
-    List<String> localTimes() {
-        return attributes.stream()
-                .filter(attribute -> attribute.computesDefault()
-                        && !settings.readOnly()
-                        && Set.of(Kind.DATE, Kind.TIME, Kind.TIMESTAMP).contains(attribute.kind()))
-                .map(Attribute::name)
-                .toList();
     }
 
     private void checkRelation() {
@@ -155,12 +144,15 @@ final class UserTableFit {
 
     private Column column(Attribute attribute, boolean isKey) {
         ColumnRule rule = settings.ruleOf(attribute.name());
+        boolean writable = !isKey && !attribute.computed() && !rule.readOnly();
         return new Column(
                 attribute.name(),
                 rule.field(),
                 attribute.kind(),
                 attribute.array(),
                 attribute.notNull(),
-                !isKey && !attribute.computed() && !rule.readOnly());
+                writable,
+                writable && attribute.fromSequence() && attribute.canCollide() && !settings.allowInserts(),
+                attribute.type());
     }
 }

@@ -16,8 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Looks the users' own tables up on their shards. It changes nothing. */
 public final class UserTables {
@@ -57,8 +55,6 @@ public final class UserTables {
             return refusals;
         }
     }
-
-    private static final Logger log = LoggerFactory.getLogger(UserTables.class);
 
     private UserTables() {}
 
@@ -128,13 +124,6 @@ public final class UserTables {
             mapByOid.put(Long.toString(catalog.relation().oid()), map);
             UserTableFit fit = new UserTableFit(map, catalog);
             fit.shape().ifPresent(shape -> found.maps().put(map.name(), map.with(shape)));
-            if (!fit.localTimes().isEmpty()) {
-                log.warn(
-                        "{}: puts compute the defaults of {} in the time zone UTC. If your other programs use another zone, name it in those"
-                                + " defaults, as in now() AT TIME ZONE 'Europe/Berlin'",
-                        table,
-                        fit.localTimes());
-            }
             fit.faults().forEach(reason -> fault.accept(table + " " + reason));
             List<String> grants = catalog.missingGrants(
                     connection, config.database().credentials().user(), settings.readOnly());

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.shard;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -9,6 +10,7 @@ import javax.net.SocketFactory;
 /**
  * Makes sockets whose closing waits for what is still to be sent for a second at most. Java would otherwise have the closing of a
  * TLS connection wait for whoever is writing to it, and that can last until TCP gives up, a quarter of an hour.
+ * They write through a {@link ZonelessLogin}.
  *
  * <p>Thread-safe. For the driver, which makes one itself.
  */
@@ -18,7 +20,12 @@ public final class LingeringSocketFactory extends SocketFactory {
 
     @Override
     public Socket createSocket() throws SocketException {
-        Socket socket = new Socket();
+        Socket socket = new Socket() {
+            @Override
+            public OutputStream getOutputStream() throws IOException {
+                return new ZonelessLogin(super.getOutputStream());
+            }
+        };
         socket.setSoLinger(true, LINGER_SECONDS);
         return socket;
     }

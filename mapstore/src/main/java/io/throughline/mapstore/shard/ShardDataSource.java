@@ -41,6 +41,7 @@ final class ShardDataSource implements ConnectionSource {
 
     /** @param socketTimeout replaces the driver's own once the session is set up */
     ShardDataSource(PGSimpleDataSource driver, Credentials credentials, Duration socketTimeout) {
+        ZonelessLogin.putInto(driver);
         this.driver = driver;
         this.credentials = credentials;
         this.socketTimeout = socketTimeout;

@@ -23,8 +23,9 @@ record UserExport(UserLayout layout, ValueType valueType) implements Table.Expor
     @Override
     public void read(Connection connection, Table.Range range, EntryConsumer entries)
             throws SQLException, InterruptedException {
+        // Without an order of its own, the subquery would be read whole and then sorted.
         String rows = "(SELECT " + layout.readKey() + " AS key, " + layout.document() + " AS value" + layout.entries()
-                + ") AS entries";
+                + " ORDER BY 1) AS entries";
         new EntriesExport(new EntriesLayout(rows, layout.keyType(), valueType, null, false))
                 .read(connection, range, entries);
     }

@@ -4,6 +4,7 @@ import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.row.KeyType;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
@@ -47,9 +48,24 @@ record UserLayout(TableShape shape, KeyType keyType) {
 
     /** Returns the row as the text of a JSON document. */
     String document() {
-        return shape.columns().stream()
-                .map(column -> readable(column) + " AS " + TableShape.quoted(column.field()))
-                .collect(Collectors.joining(", ", "(SELECT row_to_json(fields.*)::text FROM (SELECT ", ") AS fields)"));
+        return inUtc(
+                shape.columns(),
+                shape.columns().stream()
+                        .map(column -> readable(column) + " AS " + TableShape.quoted(column.field()))
+                        .collect(Collectors.joining(
+                                ", ", "(SELECT row_to_json(fields.*)::text FROM (SELECT ", ") AS fields)")));
+    }
+
+    /**
+     * Returns a text that is made of these columns while the time zone is UTC. Only that setting reaches the times inside ranges and
+     * composite values. PostgreSQL computes an array's elements in their order, and the last one brings back the database's zone.
+     * {@code OFFSET 0} has a view's columns computed before all that. The expression is volatile, so PostgreSQL does not merge a subquery
+     * that selects it into the outer query.
+     */
+    static String inUtc(List<Column> columns, String text) {
+        return "(SELECT (ARRAY[set_config('TimeZone', 'UTC', true), " + text
+                + ", set_config('TimeZone', NULL, true)])[2] FROM (SELECT "
+                + columns.stream().map(UserLayout::column).collect(Collectors.joining(", ")) + " OFFSET 0) AS target)";
     }
 
     /** An extension may give its type a JSON form that PostgreSQL cannot read back. */

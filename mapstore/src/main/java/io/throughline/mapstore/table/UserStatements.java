@@ -104,7 +104,7 @@ final class UserStatements {
 
     private static String assignments(List<Column> columns) {
         return columns.stream()
-                .map(column -> column.quotedName() + " = " + field(column))
+                .map(column -> column.quotedName() + " = " + updatedValue(column))
                 .collect(Collectors.joining(", ", "SET ", ""));
     }
 
@@ -116,8 +116,22 @@ final class UserStatements {
 
     private String values(List<Column> columns) {
         String key = insertsKeys ? "source.key" : "throughline.refuse_new_key(source.key)";
-        return Stream.concat(Stream.of(key), columns.stream().map(UserStatements::field))
+        return Stream.concat(Stream.of(key), columns.stream().map(UserStatements::newValue))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String newValue(Column column) {
+        return column.leftToSequence()
+                ? "throughline.refuse_sequence_value(" + SqlTerms.literal(column.name()) + ", " + field(column) + ")"
+                : field(column);
+    }
+
+    /** A value from a get has the number that the sequence has given its row, and may be put back. */
+    private static String updatedValue(Column column) {
+        return column.leftToSequence()
+                ? "CASE WHEN %1$s = %2$s THEN %1$s ELSE %3$s END"
+                        .formatted(field(column), UserLayout.column(column), newValue(column))
+                : field(column);
     }
 
     private static String field(Column column) {

@@ -9,8 +9,6 @@ import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -40,7 +38,6 @@ class UserTablesTest {
                 CREATE TABLE "Capitals" (id integer PRIMARY KEY);
                 CREATE TABLE whole (id integer PRIMARY KEY) PARTITION BY RANGE (id);
                 CREATE TABLE part PARTITION OF whole DEFAULT;
-                CREATE TABLE dated (id integer PRIMARY KEY, fixed date DEFAULT '2026-01-31', today date DEFAULT current_date, other date);
                 CREATE TABLE keyless (id integer);
                 CREATE TABLE pairs (a integer, b integer, PRIMARY KEY (a, b));
                 CREATE TABLE guarded (id integer PRIMARY KEY);
@@ -163,17 +160,5 @@ class UserTablesTest {
         assertThatThrownBy(() ->
                         database.config(database.yaml() + "  m: {value-format: json, table: shop.good" + shard + "}\n"))
                 .hasMessageContainingAll("maps.m.shard", "one of shard-1, shard-2", "cannot be spread over shards");
-    }
-
-    @Test
-    void only_a_default_that_is_computed_may_depend_on_the_time_zone() throws SQLException {
-        try (Connection connection = database.connect(Shop.SHARD)) {
-            UserTableCatalog catalog = UserTableCatalog.read(
-                            connection, TableName.parse("shop.dated").orElseThrow())
-                    .orElseThrow();
-
-            assertThat(new UserTableFit(lookUp("table: shop.dated"), catalog).localTimes())
-                    .containsExactly("today");
-        }
     }
 }

@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.admin.Poolers;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.direct.DirectGrid;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.PGConnection;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** PgBouncer between Throughline and its servers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -45,7 +47,7 @@ class PoolerTest {
 
     private static final String NAMED = "is a connection pooler in transaction or statement mode";
 
-    private final HandMadeServer server = HandMadeServer.start();
+    private final HandMadeServer server = HandMadeServer.start("timezone = 'Pacific/Chatham'");
 
     PoolerTest() {
         String login = " LOGIN PASSWORD '" + server.password() + "'";
@@ -212,6 +214,25 @@ class PoolerTest {
             }
             grid.map("kv").set("key", "after");
             assertThat(standby.one(grid.database(), value)).isEqualTo("after");
+        }
+    }
+
+    @Test
+    void a_session_has_the_zone_of_the_servers_file_with_and_without_a_pooler() throws Exception {
+        PGSimpleDataSource ofCommand = new PGSimpleDataSource();
+        ofCommand.setUrl("jdbc:postgresql://" + server.address() + "/throughline?user=throughline");
+        ofCommand.setPassword(server.password());
+        try (Connection direct = Poolers.sessionsOnly(ofCommand).getConnection()) {
+            assertThat(one(direct, "SHOW TimeZone")).isEqualTo("Pacific/Chatham");
+        }
+        try (PgBouncer pooler = pooler(server)) {
+            try (Connection other = plain(pooler)) {
+                one(other, "SELECT set_config('TimeZone', 'Asia/Tokyo', false)");
+            }
+            try (Connection pooled = through(pooler).getConnection()) {
+                assertThat(one(pooled, "SHOW TimeZone")).isEqualTo("Pacific/Chatham");
+                assertThat(one(pooled, "SHOW search_path")).isEqualTo("public,\"$user\"");
+            }
         }
     }
 }

@@ -129,8 +129,12 @@ class TlsTest {
         try (Connection connection =
                         connections.primaryOf(config.shards().get(0)).getConnection();
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()")) {
+                ResultSet row = statement.executeQuery(
+                        "SELECT ssl, source FROM pg_stat_ssl, pg_settings WHERE pid = pg_backend_pid() AND name = 'TimeZone'")) {
             row.next();
+            assertThat(row.getString(2))
+                    .as("where the session's time zone comes from")
+                    .isEqualTo("configuration file");
             return row.getBoolean(1);
         }
     }

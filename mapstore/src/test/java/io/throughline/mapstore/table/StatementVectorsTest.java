@@ -99,7 +99,7 @@ class StatementVectorsTest {
         Column key = new Column("id", "id", keyKind, false, true, false);
         List<Column> columns = List.of(
                 key,
-                new Column("100% \"sure\"?", "share", TableShape.Kind.NUMERIC, false, false, true),
+                new Column("100% \"sure\"?", "share", TableShape.Kind.NUMERIC, false, false, true, true, key.type()),
                 new Column("tags", "tags", TableShape.Kind.OTHER, true, false, true),
                 new Column("total", "total", TableShape.Kind.OTHER, false, false, false));
         TableShape shape = new TableShape("\"s\".\"it's {5%} \\\"", false, key, 0, keyFromSequence, columns);
