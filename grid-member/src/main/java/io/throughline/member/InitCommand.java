@@ -9,10 +9,12 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.config.MemberSettings;
 import io.throughline.member.init.AnyMap;
 import io.throughline.member.init.ConfigFolder;
+import io.throughline.member.init.GridRoles;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.KeptFiles;
 import io.throughline.member.init.OptionValues;
@@ -27,6 +29,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -148,6 +151,12 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--password-file", paramLabel = "FILE", description = "A file with the administrator's password.")
     private @Nullable Path passwordFile;
 
+    @Option(
+            names = "--subscribers-ready",
+            description = "With --apply: create tables and columns even if a publication takes them in."
+                    + " Its subscribers must have the SQL that is printed without this option.")
+    private boolean subscribersReady;
+
     @Override
     public Integer call() {
         // Standard output is for SQL.
@@ -156,15 +165,16 @@ final class InitCommand implements Callable<Integer> {
             ConfigFolder folder = new ConfigFolder(config);
             Durability chosen = durability == null ? null : read("--durability", durability, OptionValues::durability);
             List<PostgresUrl> urls = urls(overwrite || !Files.exists(folder.throughlineYaml()));
+            boolean newPasswords = !Files.exists(config.resolve("secrets"));
             writeFiles(folder, urls, chosen);
             List<String> addresses = memberList();
             GridConfig grid = agreed(folder, urls, chosen, addresses);
-            return prepare(grid, urls) ? ready(grid, addresses) : ExitCode.START_REFUSED.status();
+            return prepare(grid, urls, newPasswords) ? ready(grid, addresses) : ExitCode.START_REFUSED.status();
         } catch (MemberStartException e) {
             return ended(e.exitCode(), e);
         } catch (GridConfigException | IllegalArgumentException | IOException | UncheckedIOException e) {
             return ended(ExitCode.CONFIG, e);
-        } catch (StartRefusedException e) {
+        } catch (StartRefusedException | SQLException e) {
             return ended(ExitCode.START_REFUSED, e);
         }
     }
@@ -185,7 +195,9 @@ final class InitCommand implements Callable<Integer> {
                 ? Questions.ask("--members", "Every member's address:port, separated by commas", OptionValues::members)
                 : read("--members", members, OptionValues::members);
         if (throughline) {
+            GridRoles roles = folder.statedRoles();
             new GridSetup(config, urls).writeConfig(database, chosen, listed.size());
+            folder.stateRoles(roles);
             for (String table : tables) {
                 folder.addTable(table);
             }
@@ -270,15 +282,18 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /** @return whether members can start */
-    private boolean prepare(GridConfig grid, List<PostgresUrl> typed) {
+    private boolean prepare(GridConfig grid, List<PostgresUrl> typed, boolean newPasswords)
+            throws IOException, SQLException {
         List<PostgresUrl> urls = typed.isEmpty()
                 ? grid.shards().stream()
                         .map(shard -> PostgresUrl.of(shard.hosts()))
                         .toList()
                 : typed;
-        List<String> faults = apply ? apply(new GridSetup(config, withLogins(urls))) : ShardServers.faults(grid);
+        List<String> faults =
+                apply ? apply(new GridSetup(config, withLogins(urls)), grid, newPasswords) : ShardServers.faults(grid);
         if (faults.isEmpty()) {
-            ShardServers.warnings(grid).forEach(warning -> tell("Warning: " + warning));
+            ShardServers.warnings(new KeptFiles(new ConfigFolder(config)).config())
+                    .forEach(warning -> tell("Warning: " + warning));
             return true;
         }
         if (!apply && grid.migration() != null) {
@@ -291,11 +306,29 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /** @return the faults that remain */
-    private static List<String> apply(GridSetup setup) {
+    private List<String> apply(GridSetup setup, GridConfig grid, boolean newPasswords)
+            throws IOException, SQLException {
+        GridRoles roles = setup.chooseRoles();
+        // A folder with a copy of another grid's passwords is meant to share that grid's roles.
+        if (!roles.equals(GridRoles.DEFAULT)
+                && (newPasswords || ShardServers.rejectsPassword(grid))
+                && new ConfigFolder(config).stateRoles(roles)) {
+            tell("This grid has roles of its own: " + roles.member() + " and " + roles.owner() + ".");
+        }
         List<String> plan = setup.plan();
+        List<SubscriberNeeds> subscribers = subscribersReady ? List.of() : setup.subscribers();
+        for (SubscriberNeeds needs : subscribers) {
+            System.out.println(needs.script());
+            tell(needs.warning());
+        }
+        if (subscribers.stream().anyMatch(SubscriberNeeds::subscribed)) {
+            plan.forEach(change -> tell("Planned: " + change));
+            return List.of(
+                    "Nothing was changed on the servers. Run the printed SQL on each subscriber, and add --subscribers-ready.");
+        }
         tell(plan.isEmpty() ? "There is nothing to change on the servers." : "Making these changes:");
         plan.forEach(change -> tell("- " + change));
-        GridSetup.Problems problems = setup.apply();
+        GridSetup.Problems problems = setup.apply(subscribersReady || !subscribers.isEmpty());
         if (!problems.notPermitted().isEmpty()) {
             tell("Left for a superuser, or for the provider's console:");
             problems.notPermitted().forEach(change -> tell("- " + change));

@@ -3,7 +3,9 @@ package io.throughline.member;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.member.log.LogFormat;
@@ -74,6 +76,12 @@ final class MigrateCommand implements Callable<Integer> {
                     + " The next migration creates them again for each map that still has this setting.")
     private boolean removeTriggers;
 
+    @Option(
+            names = "--subscribers-ready",
+            description = "Create tables and columns even if a publication takes them in."
+                    + " Its subscribers must have the SQL that is printed without this option.")
+    private boolean subscribersReady;
+
     @Override
     public Integer call() {
         MemberLog.configure(LogFormat.PLAIN, "migrate", Map.of());
@@ -87,7 +95,7 @@ final class MigrateCommand implements Callable<Integer> {
                 System.out.println(Throughline.migrationScript(file, owner));
                 return 0;
             }
-            GridConfig migrated = Throughline.migrate(file, owner);
+            GridConfig migrated = migrate(file, owner);
             System.out.println("up to date: " + String.join(", ", migrated.shardNames()) + ", each with maps "
                     + migrated.tables().stream().map(GridMapConfig::name).collect(Collectors.joining(", ")));
             return 0;
@@ -96,6 +104,15 @@ final class MigrateCommand implements Callable<Integer> {
         } catch (StartRefusedException e) {
             return ended(ExitCode.START_REFUSED, e);
         }
+    }
+
+    private GridConfig migrate(Path file, @Nullable MigrationConfig owner) {
+        if (!subscribersReady) {
+            return Throughline.migrate(file, owner);
+        }
+        GridConfig grid = new GridConfigReader().read(file);
+        ShardServers.migrateForReadySubscribers(grid, owner);
+        return grid;
     }
 
     private int removeTriggers(Path file, @Nullable MigrationConfig owner) {

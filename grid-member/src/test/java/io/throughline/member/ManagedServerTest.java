@@ -36,7 +36,7 @@ class ManagedServerTest {
 
     @BeforeAll
     static void start() {
-        server = HandMadeServer.start();
+        server = HandMadeServer.start("wal_level = logical");
     }
 
     @AfterAll
@@ -50,7 +50,7 @@ class ManagedServerTest {
                 "postgres",
                 "DROP DATABASE IF EXISTS shop WITH (FORCE)",
                 "DROP DATABASE IF EXISTS throughline WITH (FORCE)",
-                "DROP ROLE IF EXISTS throughline, throughline_owner, admin");
+                "DROP ROLE IF EXISTS throughline, throughline_owner, throughline_shop, throughline_shop_owner, admin");
         addAdministrator(server);
     }
 
@@ -116,6 +116,51 @@ class ManagedServerTest {
         assertThat(setup.plan()).isEmpty();
         assertThat(server.one("SELECT has_database_privilege('public', 'throughline', 'CONNECT')"))
                 .isEqualTo("f");
+    }
+
+    @Test
+    void a_second_grid_gets_its_own_roles_and_waits_for_the_subscribers() {
+        InitRun first = InitRun.of(
+                folder.resolve("first"),
+                url(server, "/throughline"),
+                "--members=127.0.0.1:5902",
+                "--durability=single",
+                "--apply");
+        assertThat(first.status()).as(first.remarks()).isZero();
+        server.execute(
+                "shop",
+                "ALTER ROLE admin NOINHERIT",
+                "CREATE PUBLICATION to_reports FOR ALL TABLES",
+                "SELECT pg_create_logical_replication_slot('reports', 'pgoutput')");
+        // This attempt leaves passwords in the folder that no server knows.
+        assertThat(apply(url(server, "/shop").replace("s3cret", "wrong"), "--durability=single")
+                        .status())
+                .isNotZero();
+
+        InitRun waiting = apply(url(server, "/shop"));
+        assertThat(waiting.status()).isEqualTo(ExitCode.START_REFUSED.status());
+        assertThat(waiting.remarks()).contains("publication to_reports", "--subscribers-ready");
+        assertThat(waiting.output()).contains("CREATE TABLE IF NOT EXISTS \"kv\".entries");
+        assertThat(roles()).doesNotContain("throughline_shop");
+
+        InitRun ready = apply(url(server, "/shop"), "--subscribers-ready");
+        assertThat(ready.status()).as(ready.remarks()).isZero();
+        assertThat(roles()).endsWith("throughline_shop throughline_shop_owner");
+        assertThat(server.one("shop", "SELECT has_table_privilege('admin', 'kv.entries', 'SELECT')"))
+                .isEqualTo("t");
+
+        InitRun rewritten = InitRun.of(
+                folder,
+                url(server, "/shop"),
+                "--members=127.0.0.1:5901",
+                "--durability=single",
+                "--overwrite",
+                "--any-map");
+        assertThat(rewritten.remarks()).contains("publication to_reports", "undeclared_maps");
+        assertThat(MemberCommand.commandLine().execute("migrate", "--config=" + folder, "--subscribers-ready"))
+                .isZero();
+        assertThat(server.one("shop", "SELECT count(*) FROM undeclared_maps.entries"))
+                .isEqualTo("0");
     }
 
     /** PostgreSQL 16 changed what CREATEROLE allows. */

@@ -113,14 +113,14 @@ public final class Throughline implements AutoCloseable {
      */
     public static GridConfig migrate(Path throughlineYaml, @Nullable MigrationConfig owner) {
         GridConfig config = new GridConfigReader().read(throughlineYaml);
-        SchemaMigration.migrate(config, ownerOf(config, owner));
+        SchemaMigration.migrate(config, SchemaMigration.ownerOf(config, owner));
         return config;
     }
 
     /** Returns the SQL that {@link #migrate} would run with the same arguments, and changes nothing. It throws what that method throws. */
     public static String migrationScript(Path throughlineYaml, @Nullable MigrationConfig owner) {
         GridConfig config = new GridConfigReader().read(throughlineYaml);
-        return SchemaMigration.dryRun(config, ownerOf(config, owner));
+        return SchemaMigration.dryRun(config, SchemaMigration.ownerOf(config, owner));
     }
 
     /**
@@ -131,16 +131,7 @@ public final class Throughline implements AutoCloseable {
      */
     public static void removeTriggers(Path throughlineYaml, @Nullable MigrationConfig owner) {
         GridConfig config = new GridConfigReader().read(throughlineYaml);
-        SchemaMigration.removeTriggers(config, ownerOf(config, owner));
-    }
-
-    private static MigrationConfig ownerOf(GridConfig config, @Nullable MigrationConfig given) {
-        MigrationConfig migration = given == null ? config.migration() : given;
-        if (migration == null) {
-            throw new GridConfigException(config.file() + " has no migration section, and no password file of the"
-                    + " owner was given: there is no role to make tables with");
-        }
-        return migration;
+        SchemaMigration.removeTriggers(config, SchemaMigration.ownerOf(config, owner));
     }
 
     /**

@@ -10,7 +10,9 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.member.init.PostgresUrl;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +63,12 @@ final class PostgresOptions {
     @Option(names = "--yes", description = "With --postgres: make the changes without asking.")
     private boolean yes;
 
+    @Option(
+            names = "--subscribers-ready",
+            description = "In an existing PostgreSQL: create tables and columns even if a publication takes them in."
+                    + " Its subscribers must have the SQL that is printed without this option.")
+    private boolean subscribersReady;
+
     boolean given() {
         return !urls.isEmpty();
     }
@@ -77,22 +85,41 @@ final class PostgresOptions {
                         ExitCode.USAGE,
                         "--table, --durability, --password-file and --reset-passwords need --postgres.");
             }
+            migrateIfSubscribersAreReady(config);
             return true;
         }
         List<PostgresUrl> parsed = urls.stream().map(PostgresOptions::parse).toList();
         if (servers(config, parsed).isPrepared()) {
+            migrateIfSubscribersAreReady(config);
             return true;
         }
         ExistingPostgres servers = servers(
                 config, parsed.stream().map(url -> withPassword(url, screen)).toList());
         ExistingPostgres.Plan plan = servers.plan(anyMap);
         show(plan, parsed, screen);
+        if (!subscribersReady && plan.subscribers().stream().anyMatch(SubscriberNeeds::subscribed)) {
+            screen.say("Nothing was changed. Run the SQL above on each subscriber, and then add --subscribers-ready.");
+            return false;
+        }
         if (!agreed(screen)) {
             return false;
         }
-        servers.apply(plan).forEach(skipped -> screen.sayRaw("Skipped: " + skipped));
+        servers.apply(plan, subscribersReady).forEach(skipped -> screen.sayRaw("Skipped: " + skipped));
         screen.print("PostgreSQL is prepared. From now on a plain './grid up' starts this grid.");
         return true;
+    }
+
+    private void migrateIfSubscribersAreReady(LocalGridConfig config) {
+        if (!subscribersReady) {
+            return;
+        }
+        if (!Files.exists(config.directory().postgresUrls())) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--subscribers-ready needs --postgres, or a grid that was made with it."
+                            + " For another grid, use 'grid-member migrate --subscribers-ready'.");
+        }
+        ExistingPostgres.migrateForReadySubscribers(config.directory());
     }
 
     /** Other users of this machine can read a process's arguments for as long as it runs. */
@@ -139,8 +166,13 @@ final class PostgresOptions {
     private void show(ExistingPostgres.Plan plan, List<PostgresUrl> shards, Screen screen) {
         String servers =
                 String.join(" and ", shards.stream().map(PostgresUrl::toString).toList());
+        if (!subscribersReady) {
+            // The SQL is long. It comes first, so that the rest of the plan stays on the screen.
+            plan.subscribers().forEach(needs -> screen.printRaw(needs.script()));
+        }
         screen.printRaw(plan.changes().isEmpty() ? servers + " needs no changes." : "Changes to " + servers + ":");
         plan.changes().forEach(change -> screen.printRaw("  - " + change));
+        plan.subscribers().forEach(needs -> screen.printRaw(needs.warning()));
         screen.printRaw("Durability: " + plan.durability().key() + ". A write is acknowledged when "
                 + plan.durability().promise() + ".");
         if (plan.ignoresStandbys()) {

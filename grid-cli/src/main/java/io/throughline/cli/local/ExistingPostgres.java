@@ -7,12 +7,15 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.MigrationConfig;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.member.init.ConfigFolder;
+import io.throughline.member.init.GridRoles;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.PostgresUrl;
 import java.io.IOException;
@@ -36,8 +39,15 @@ public final class ExistingPostgres {
     /**
      * @param changes sentences that say what will be created or changed on the servers
      * @param ignoresStandbys whether the servers may have standbys that this durability does not rely on
+     * @param roles the names for a configuration that is yet to be written
+     * @param subscribers what logical subscribers must have before the plan is applied
      */
-    public record Plan(List<String> changes, Durability durability, boolean ignoresStandbys) {}
+    public record Plan(
+            List<String> changes,
+            Durability durability,
+            boolean ignoresStandbys,
+            GridRoles roles,
+            List<SubscriberNeeds> subscribers) {}
 
     private interface Step<T> {
         T run() throws IOException, SQLException;
@@ -96,45 +106,65 @@ public final class ExistingPostgres {
     private Plan planIn(GridDirectory draft, boolean anyMap) throws IOException, SQLException {
         Optional<GridConfig> kept = keptConfig();
         GridSetup setup = setupIn(kept.isPresent() ? directory : draft);
+        GridRoles names = GridRoles.DEFAULT;
         if (kept.isEmpty()) {
             setup.writeConfig(null, null, members);
+            names = setup.chooseRoles();
+            new ConfigFolder(draft.config()).stateRoles(names);
         }
-        List<Credentials> roles = roles(kept.orElseGet(() -> configOf(draft)));
+        GridConfig grid = kept.orElseGet(() -> configOf(draft));
+        List<Credentials> roles = roles(grid);
         List<ServerFacts> servers = new ArrayList<>();
         List<String> changes = new ArrayList<>();
         for (int shard = 0; shard < request.urls().size(); shard++) {
             try (Connection primary = setup.connect(shard)) {
                 ServerFacts server = ServerFacts.read(primary, roles);
                 servers.add(server);
-                passwordChange(request.urls().get(shard), server).ifPresent(changes::add);
+                passwordChange(request.urls().get(shard), server, grid, primary).ifPresent(changes::add);
             }
         }
         Durability durability = kept.map(GridConfig::durability).orElseGet(() -> request.durabilityOn(servers));
         if (kept.isEmpty()) {
-            writeConfig(draft, durability);
+            writeConfig(draft, durability, names);
             if (anyMap) {
                 new ConfigFolder(draft.config()).storeUndeclaredMaps();
             }
         }
         changes.addAll(setup.plan());
         boolean standbys = request.namesStandbys() || servers.stream().anyMatch(ServerFacts::replicates);
-        return new Plan(changes, durability, standbys && durability != Durability.STANDBYS);
+        return new Plan(changes, durability, standbys && durability != Durability.STANDBYS, names, setup.subscribers());
     }
 
-    private void writeConfig(GridDirectory folder, Durability durability) throws IOException {
+    private void writeConfig(GridDirectory folder, Durability durability, GridRoles roles) throws IOException {
         setupIn(folder).writeConfig(null, durability, members);
+        new ConfigFolder(folder.config()).stateRoles(roles);
         for (String table : request.tables()) {
             new ConfigFolder(folder.config()).addTable(table);
         }
     }
 
     /** Roles belong to the whole server. Another grid may be using them, and new passwords would lock it out. */
-    private Optional<String> passwordChange(PostgresUrl url, ServerFacts server) {
-        boolean ours = earlierAttempt().filter(request::namesServersOf).isPresent();
+    private Optional<String> passwordChange(PostgresUrl url, ServerFacts server, GridConfig grid, Connection primary)
+            throws SQLException {
+        String member = grid.database().credentials().user();
+        boolean ours = earlierAttempt()
+                .filter(request::namesServersOf)
+                .filter(earlier -> earlier.database().credentials().user().equals(member))
+                .isPresent();
         if (server.existingRoles().isEmpty() || (ours && !request.resetPasswords())) {
             return Optional.empty();
         }
         String roles = String.join(" and ", server.existingRoles());
+        List<String> others = new ArrayList<>(
+                GridRoles.databasesOf(primary, member, roles(grid).get(0).user()));
+        others.remove(grid.database().name());
+        if (!others.isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.FAILED,
+                    url + " shares " + roles + " with the database " + String.join(" and ", others)
+                            + ", whose grid new passwords would lock out. Nothing was changed. If one database is a copy of the other,"
+                            + " see 'A copy on the same server' in docs/operations/shared-database.md.");
+        }
         if (server.sessions() > 0) {
             throw new CommandFailed(
                     ExitCode.FAILED,
@@ -157,30 +187,30 @@ public final class ExistingPostgres {
      *
      * @return what the administrator was not allowed to do and the grid can do without
      */
-    public List<String> apply(Plan plan) {
+    public List<String> apply(Plan plan, boolean subscribersReady) {
         directory.open();
         FolderLock lock = FolderLock.take(directory);
         try {
-            return isPrepared() ? List.of() : explained(() -> prepare(plan.durability()));
+            return isPrepared() ? List.of() : explained(() -> prepare(plan, subscribersReady));
         } finally {
             lock.close();
         }
     }
 
-    private List<String> prepare(Durability durability) throws IOException, SQLException {
+    private List<String> prepare(Plan plan, boolean subscribersReady) throws IOException, SQLException {
         GridSetup setup = setupIn(directory);
         boolean keep = keptConfig().isPresent();
         Files.write(
                 directory.unpreparedPostgresUrls(),
                 request.urls().stream().map(PostgresUrl::toString).toList());
         if (!keep) {
-            writeConfig(directory, durability);
+            writeConfig(directory, plan.durability(), plan.roles());
         }
         new GridFiles(directory).adopt(members);
         if (request.resetPasswords()) {
             resetPasswords(setup);
         }
-        GridSetup.Problems problems = setup.apply();
+        GridSetup.Problems problems = setup.apply(subscribersReady);
         if (!problems.faults().isEmpty()) {
             List<String> lines = new ArrayList<>(problems.faults());
             lines.addAll(problems.notPermitted());
@@ -191,6 +221,15 @@ public final class ExistingPostgres {
         }
         Files.move(directory.unpreparedPostgresUrls(), directory.postgresUrls(), StandardCopyOption.ATOMIC_MOVE);
         return problems.notPermitted();
+    }
+
+    /** Runs the migrations of an existing grid that have waited for its logical subscribers. */
+    public static void migrateForReadySubscribers(GridDirectory directory) {
+        try {
+            ShardServers.migrateForReadySubscribers(configOf(directory), null);
+        } catch (StartRefusedException | GridConfigException e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        }
     }
 
     private void resetPasswords(GridSetup setup) throws SQLException {

@@ -29,6 +29,8 @@ public record ConfigFolder(Path path) {
 
     private static final int RANDOM_BYTES = 24;
     private static final String ROOT_CERTIFICATE = "root-certificate.pem";
+    private static final Pattern STATED_ROLES =
+            Pattern.compile("(?ms)^  user: (throughline_\\w+) .*^  user: \\1_owner ");
     private static final Pattern STATED_DURABILITY = Pattern.compile("(?m)^[\"']?durability[\"']?\\s*:");
     private static final Pattern DEFAULT_DURABILITY = Pattern.compile("(?m)^# durability: standbys +");
 
@@ -83,6 +85,33 @@ public record ConfigFolder(Path path) {
                 .replaceFirst("\\nshards:\\n(  .*\\n)+", "\nshards:\n" + text(shards));
         Files.writeString(throughlineYaml(), yaml);
         giveToOwner(throughlineYaml());
+    }
+
+    /** Names the roles in a throughline.yaml that leaves both at their defaults. The password files keep their names. */
+    public boolean stateRoles(GridRoles roles) throws IOException {
+        String yaml = Files.readString(throughlineYaml());
+        String member = "  # user: " + GridRoles.DEFAULT.member() + " ";
+        String owner = "  # user: " + GridRoles.DEFAULT.owner() + " ";
+        if (roles.equals(GridRoles.DEFAULT)
+                || !yaml.contains(member)
+                || !yaml.contains(owner)
+                || yaml.contains("\n  user:")) {
+            return false;
+        }
+        Files.writeString(
+                throughlineYaml(),
+                yaml.replace(member, "  user: " + roles.member() + " ")
+                        .replace(owner, "  user: " + roles.owner() + " "));
+        return true;
+    }
+
+    /** Returns what {@link #stateRoles} has written, even if the rest of the file is invalid. */
+    public GridRoles statedRoles() throws IOException {
+        Matcher stated = STATED_ROLES.matcher(
+                Files.exists(throughlineYaml())
+                        ? Files.readString(throughlineYaml(), StandardCharsets.ISO_8859_1)
+                        : "");
+        return stated.find() ? new GridRoles(stated.group(1)) : GridRoles.DEFAULT;
     }
 
     private static String template() throws IOException {

@@ -10,6 +10,7 @@ import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -109,12 +110,42 @@ public final class GridSetup {
         return onEachShard(config(), ShardServers::plan);
     }
 
+    /** Returns the names for this grid's roles, which differ from those of the grids in the servers' other databases. */
+    public GridRoles chooseRoles() throws SQLException {
+        List<Connection> primaries = new ArrayList<>();
+        try {
+            for (int shard = 0; shard < shards.size(); shard++) {
+                primaries.add(connect(shard));
+            }
+            return GridRoles.choose(primaries, config().database().name());
+        } finally {
+            for (Connection primary : primaries) {
+                primary.close();
+            }
+        }
+    }
+
+    /** Says what logical subscribers need before {@link #apply} creates tables. Changes nothing on the servers. */
+    public List<SubscriberNeeds> subscribers() {
+        return onEachShard(
+                config(),
+                (servers, shard, administrator) ->
+                        servers.subscribers(shard, administrator).stream().toList());
+    }
+
     /** Creates the roles, the database, the settings and the tables that are missing. */
     public Problems apply() {
+        return apply(false);
+    }
+
+    /** @param subscribersReady whether the user has said that the {@link #subscribers} have their SQL */
+    public Problems apply(boolean subscribersReady) {
         GridConfig grid = config();
         List<String> notPermitted = onEachShard(grid, ShardServers::prepare);
         List<String> faults = ShardServers.faults(grid);
-        if (faults.isEmpty()) {
+        if (faults.isEmpty() && subscribersReady) {
+            ShardServers.migrateForReadySubscribers(grid, null);
+        } else if (faults.isEmpty()) {
             Throughline.migrate(folder.throughlineYaml(), null);
         }
         return new Problems(faults, notPermitted);
@@ -125,13 +156,13 @@ public final class GridSetup {
         return servers(config()).script();
     }
 
-    private interface Work {
-        List<String> on(ShardServers servers, ShardConfig shard, Administrator administrator);
+    private interface Work<T> {
+        List<T> on(ShardServers servers, ShardConfig shard, Administrator administrator);
     }
 
-    private List<String> onEachShard(GridConfig grid, Work work) {
+    private <T> List<T> onEachShard(GridConfig grid, Work<T> work) {
         ShardServers servers = servers(grid);
-        List<String> lines = new ArrayList<>();
+        List<T> lines = new ArrayList<>();
         for (int shard = 0; shard < grid.shards().size(); shard++) {
             lines.addAll(work.on(servers, grid.shards().get(shard), administrator(shard)));
         }

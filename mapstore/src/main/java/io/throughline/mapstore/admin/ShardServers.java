@@ -1,15 +1,20 @@
 package io.throughline.mapstore.admin;
 
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.internal.SubscriberNeeds;
+import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.schema.ServerCheck;
 import io.throughline.mapstore.schema.ServerPreparation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * PostgreSQL servers that exist, and are to be the shards of a grid. Methods that take an administrator throw a {@link
@@ -40,6 +45,25 @@ public final class ShardServers {
     /** Says in sentences what {@link #prepare} and the migration after it would do. Changes nothing. */
     public List<String> plan(ShardConfig shard, Administrator administrator) {
         return preparation.plan(shard, administrator);
+    }
+
+    /** Says what the shard's logical subscribers need before the migration. Changes nothing. */
+    public Optional<SubscriberNeeds> subscribers(ShardConfig shard, Administrator administrator) {
+        return preparation.subscribers(shard, administrator);
+    }
+
+    /**
+     * Migrates even if a publication takes in new tables or columns.
+     *
+     * @param owner null takes the migration section of the configuration
+     */
+    public static void migrateForReadySubscribers(GridConfig config, @Nullable MigrationConfig owner) {
+        SchemaMigration.migrateForReadySubscribers(config, SchemaMigration.ownerOf(config, owner));
+    }
+
+    /** Whether the first shard says that the password of the members' role is wrong. */
+    public static boolean rejectsPassword(GridConfig config) {
+        return ServerCheck.rejectsPassword(config);
     }
 
     /**

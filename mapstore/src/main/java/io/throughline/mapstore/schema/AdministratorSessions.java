@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 /** The administrator's connections to those servers of one shard that answer. Exactly one of them is a primary. Not thread-safe. */
 final class AdministratorSessions implements AutoCloseable {
@@ -113,6 +114,10 @@ final class AdministratorSessions implements AutoCloseable {
 
     /** Opens one more connection, which the caller closes. */
     Connection logIn(HostAndPort host, String database) throws SQLException {
+        return source(host, database).getConnection();
+    }
+
+    DataSource source(HostAndPort host, String database) {
         ConnectionsConfig limits = config.connections();
         ConnectionsConfig patient = new ConnectionsConfig(
                 1,
@@ -121,9 +126,7 @@ final class AdministratorSessions implements AutoCloseable {
                 limits.startTimeout(),
                 limits.tls(),
                 limits.rootCertificate());
-        return new ShardConnections(database, administrator.credentials(), patient, "throughline init")
-                .host(host)
-                .getConnection();
+        return new ShardConnections(database, administrator.credentials(), patient, "throughline init").host(host);
     }
 
     ShardConfig shard() {

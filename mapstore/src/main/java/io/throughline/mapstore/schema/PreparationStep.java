@@ -55,6 +55,29 @@ enum PreparationStep {
             WHERE datname = ${database} AND NOT has_database_privilege(
                 coalesce((SELECT rolname FROM pg_roles WHERE rolname = name), 'public'), oid, privilege)"""),
 
+    // A membership covers whatever later migrations add, and a restore needs it to give the tables back to their owner.
+    // From PostgreSQL 16 on, each grant says whether it is inherited. Before that, only the receiving role does.
+    // The database's owner gets no role that reaches beyond this database, and the members' role must gain nothing.
+    DUMPS("Let the administrator and the database's owner go on dumping the database.", false, """
+            SELECT statement, format('Run %s, so that pg_dump still works for %s.', statement, reader.rolname),
+                   me.rolsuper OR me.rolcreaterole AND (owner.oid IS NULL OR NOT modern)
+                       OR pg_has_role(owner.oid, 'MEMBER WITH ADMIN OPTION')
+            FROM pg_database AS database
+                JOIN pg_roles AS me ON me.rolname = current_user
+                JOIN pg_roles AS reader ON reader.oid IN (me.oid, datdba)
+                LEFT JOIN pg_roles AS owner ON owner.rolname = ${owner}
+                LEFT JOIN pg_roles AS members ON members.rolname = ${member},
+                LATERAL (SELECT current_setting('server_version_num')::int >= 160000) AS server (modern),
+                format('GRANT %I TO %I%s', ${owner}, reader.rolname, CASE WHEN modern THEN ' WITH INHERIT TRUE' END) AS statement
+            WHERE datname = ${database} AND NOT reader.rolsuper AND (modern OR reader.rolinherit)
+              AND (pg_has_role(reader.oid, owner.oid, 'USAGE') OR pg_has_role(owner.oid, reader.oid, 'MEMBER')
+                   OR pg_has_role(members.oid, reader.oid, 'MEMBER')) IS NOT TRUE
+              AND (reader.oid = me.oid OR (
+                   owner.rolcreaterole OR owner.rolcreatedb OR owner.rolreplication OR owner.rolbypassrls
+                   OR EXISTS (SELECT FROM pg_auth_members WHERE member = owner.oid)
+                   OR EXISTS (SELECT FROM pg_shdepend WHERE refobjid = owner.oid AND dbid NOT IN (0, database.oid))) IS NOT TRUE)
+            ORDER BY reader.rolname"""),
+
     REPLICATOR("Create a role for standbys, unless a role other than a superuser may replicate.", false, """
             SELECT format('CREATE ROLE replicator LOGIN REPLICATION PASSWORD %L', ${replicator_password}),
                    'Create the role replicator, with which standbys follow the primary.',

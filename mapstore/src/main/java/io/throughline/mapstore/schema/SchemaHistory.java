@@ -12,15 +12,18 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +37,7 @@ final class SchemaHistory {
     private static final Logger log = LoggerFactory.getLogger(SchemaHistory.class);
     static final String TABLE = "flyway_schema_history";
 
-    private static final String EXPIRY_SCRIPT = "expiry/column.sql";
+    static final String EXPIRY_SCRIPT = "expiry/column.sql";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
     private static final String FIND = "SELECT FROM pg_namespace WHERE nspname = ?";
 
@@ -61,21 +64,49 @@ final class SchemaHistory {
 
     /** A map's schema. */
     void migrateMap(Table table) {
-        migrate(
-                table.config().schema(),
-                "map",
-                Map.of(
-                        "shared",
-                        String.valueOf(table.config().sharesTable()),
-                        "key_type",
-                        table.keyType().column().sqlName(),
-                        "value_type",
-                        table.valueType().column().sqlName(),
-                        "declared_value_type",
-                        table.valueType().declaredType()));
+        migrate(table.config().schema(), "map", placeholders(table));
         if (table.has(Trait.ROW_ENDS)) {
             addExpiryColumn(table.config().schema());
         }
+    }
+
+    static Map<String, String> placeholders(Table table) {
+        return Map.of(
+                "schema", table.config().schema(),
+                "shared", String.valueOf(table.config().sharesTable()),
+                "key_type", table.keyType().column().sqlName(),
+                "value_type", table.valueType().column().sqlName(),
+                "declared_value_type", table.valueType().declaredType());
+    }
+
+    /** Lists the versioned migrations of a folder in their order, as those that a schema without a history lacks. Changes nothing. */
+    static List<String> versioned(DataSource source, String folder) throws SQLException {
+        try {
+            return Stream.of(flyway(source, "pg_catalog", folder)
+                            .placeholderReplacement(false)
+                            .load()
+                            .info()
+                            .pending())
+                    .filter(migration -> migration.getVersion() != null)
+                    .map(migration -> folder + "/" + migration.getScript())
+                    .toList();
+        } catch (FlywayException e) {
+            throw new SQLException(reason(e), e);
+        }
+    }
+
+    private static FluentConfiguration flyway(DataSource source, String schema, String folder) {
+        return Flyway.configure(SchemaHistory.class.getClassLoader())
+                .dataSource(source)
+                .connectRetries(3)
+                .connectRetriesInterval(1)
+                .locations("classpath:io/throughline/sql/" + folder)
+                .failOnMissingLocations(true)
+                .defaultSchema(schema)
+                .table(TABLE)
+                .cleanDisabled(true)
+                .validateMigrationNaming(true)
+                .loggers("slf4j");
     }
 
     /** This is no Flyway callback, because Flyway refuses one that it finds twice, as it does when two jars contain this library. */
@@ -111,19 +142,7 @@ final class SchemaHistory {
         makeIfMissing(schema);
         Map<String, String> placeholders = new HashMap<>(columnTypes);
         placeholders.putAll(Map.of("schema", schema, "member_role", quoted(memberRole)));
-        Flyway flyway = Flyway.configure(SchemaHistory.class.getClassLoader())
-                .dataSource(owner)
-                .connectRetries(3)
-                .connectRetriesInterval(1)
-                .locations("classpath:io/throughline/sql/" + folder)
-                .failOnMissingLocations(true)
-                .defaultSchema(schema)
-                .table(TABLE)
-                .placeholders(placeholders)
-                .cleanDisabled(true)
-                .validateMigrationNaming(true)
-                .loggers("slf4j")
-                .load();
+        Flyway flyway = flyway(owner, schema, folder).placeholders(placeholders).load();
         try {
             if (dryRun != null) {
                 for (MigrationInfo pending : flyway.info().pending()) {

@@ -1,20 +1,24 @@
 package io.throughline.mapstore.schema;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -39,10 +43,21 @@ public final class SchemaMigration {
     // DDL may wait for traffic on a table, and each commit for standbys that have just been started.
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
 
+    /** What a migration does if logical subscribers would need its tables or columns first. */
+    private enum Subscribers {
+        /** It refuses. */
+        UNPREPARED,
+        /** It postpones an upgrade of the grid's own schema, and refuses the rest. A member's checks say whether it can do without. */
+        UNPREPARED_AT_START,
+        /** It goes on. */
+        READY
+    }
+
     private final GridConfig config;
     private final ShardConnections connections;
     private final InstantSource clock;
     private final @Nullable Consumer<String> dryRun;
+    private final Set<String> postponedShards = new HashSet<>();
 
     private SchemaMigration(
             GridConfig config, MigrationConfig migration, InstantSource clock, @Nullable Consumer<String> dryRun) {
@@ -63,9 +78,11 @@ public final class SchemaMigration {
                 "throughline migration");
     }
 
-    /** As {@link #migrate(GridConfig, MigrationConfig)}, with the role of the config's migration section. */
+    /** As {@link #migrate(GridConfig, MigrationConfig)}, for a start, with the role of the config's migration section. */
     public static void migrate(GridConfig config) {
-        migrate(config, Objects.requireNonNull(config.migration(), "no migration block to take a role from"));
+        MigrationConfig migration =
+                Objects.requireNonNull(config.migration(), "no migration block to take a role from");
+        new SchemaMigration(config, migration, InstantSource.system(), null).run(Subscribers.UNPREPARED_AT_START);
     }
 
     /**
@@ -76,13 +93,18 @@ public final class SchemaMigration {
      *     or can't be reached or changed
      */
     public static void migrate(GridConfig config, MigrationConfig migration) {
-        new SchemaMigration(config, migration, InstantSource.system(), null).run();
+        new SchemaMigration(config, migration, InstantSource.system(), null).run(Subscribers.UNPREPARED);
+    }
+
+    /** As {@link #migrate(GridConfig, MigrationConfig)}, once the user has said that the logical subscribers have the new tables. */
+    public static void migrateForReadySubscribers(GridConfig config, MigrationConfig migration) {
+        new SchemaMigration(config, migration, InstantSource.system(), null).run(Subscribers.READY);
     }
 
     /** Returns the SQL that {@link #migrate(GridConfig, MigrationConfig)} would run on each shard, and changes nothing. */
     public static String dryRun(GridConfig config, MigrationConfig migration) {
         List<String> scripts = new ArrayList<>();
-        new SchemaMigration(config, migration, InstantSource.system(), scripts::add).run();
+        new SchemaMigration(config, migration, InstantSource.system(), scripts::add).run(Subscribers.UNPREPARED);
         return String.join("\n", scripts);
     }
 
@@ -98,6 +120,16 @@ public final class SchemaMigration {
         }
     }
 
+    /** Returns the given role, or else that of the migration section. */
+    public static MigrationConfig ownerOf(GridConfig config, @Nullable MigrationConfig given) {
+        MigrationConfig migration = given == null ? config.migration() : given;
+        if (migration == null) {
+            throw new GridConfigException(config.file() + " has no migration section, and no password file of the"
+                    + " owner was given: there is no role to make tables with");
+        }
+        return migration;
+    }
+
     private ShardSessions open() {
         return new StartConnector(
                         connections,
@@ -108,7 +140,7 @@ public final class SchemaMigration {
                 .open(config.shards());
     }
 
-    private void run() {
+    private void run(Subscribers subscribers) {
         String decider = GridAgreement.decider(config);
         try (ShardSessions sessions = open()) {
             sessions.on(decider, "waiting for other migrations", connection -> {
@@ -117,6 +149,9 @@ public final class SchemaMigration {
             });
             refuseOtherGrids(sessions);
             refuseUnfitSchemas(sessions);
+            if (subscribers != Subscribers.READY) {
+                protectSubscribers(sessions, subscribers == Subscribers.UNPREPARED_AT_START);
+            }
             if (dryRun == null) {
                 config.shards().forEach(this::migrateSchemas);
                 makeGrid(sessions, decider);
@@ -129,6 +164,36 @@ public final class SchemaMigration {
                 config.shards().forEach(shard -> describe(sessions, shard, dryRun));
             }
         }
+    }
+
+    private void protectSubscribers(ShardSessions sessions, boolean mayPostpone) {
+        Refusals refusals = new Refusals();
+        for (ShardConfig shard : config.shards()) {
+            SubscriberNeeds needs = sessions.on(
+                            shard.name(),
+                            "looking at the publications",
+                            connection ->
+                                    Publications.needs(config, shard.name(), connection, connections.primaryOf(shard)))
+                    .orElse(null);
+            if (needs == null) {
+                continue;
+            }
+            if (dryRun != null) {
+                dryRun.accept(Publications.advice(needs).replaceAll("(?m)^", "-- "));
+            } else if (!needs.subscribed()) {
+                log.warn(
+                        "{}: {} The primary has no subscriber's slot, so the migration goes on.\n{}",
+                        shard.name(),
+                        needs.warning(),
+                        needs.script());
+            } else if (mayPostpone && needs.upgradeOnly()) {
+                postponedShards.add(shard.name());
+                log.warn("{}: the upgrade of the schema is postponed. {}", shard.name(), Publications.advice(needs));
+            } else {
+                refusals.add(shard.name() + ": nothing was migrated. " + Publications.advice(needs));
+            }
+        }
+        refusals.throwIfAny();
     }
 
     private void describe(ShardSessions sessions, ShardConfig shard, Consumer<String> script) {
@@ -197,7 +262,9 @@ public final class SchemaMigration {
                 connections.credentials().user(),
                 config.database().credentials().user(),
                 dryRun);
-        history.migrateGrid();
+        if (!postponedShards.contains(shard.name())) {
+            history.migrateGrid();
+        }
         for (GridMapConfig map : config.createdTables()) {
             history.migrateMap(Table.of(map));
         }

@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.internal.ServerFindings;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
@@ -34,7 +35,7 @@ public final class ServerCheck {
 
     static final int OLDEST_VERSION = 15;
 
-    private static final Set<String> WARNINGS = Set.of("standby", "quorum");
+    private static final Set<String> WARNINGS = Set.of("standby", "quorum", "publications");
 
     private static final String MAY_MAKE_SCHEMAS = """
             SELECT FROM pg_roles WHERE rolname = ? AND has_database_privilege(oid, current_database(), 'CREATE')""";
@@ -70,6 +71,23 @@ public final class ServerCheck {
     /** What is wrong with the standbys and the quorum although writes are safe, in the same form. */
     public static List<String> warnings(GridConfig config) {
         return brief(config, true);
+    }
+
+    /** Whether the first server that answers says that the password of the members' role is wrong. */
+    public static boolean rejectsPassword(GridConfig config) {
+        ShardConnections member = new ShardConnections(
+                config.database().name(), config.database().credentials(), config.connections(), "throughline init");
+        for (HostAndPort host : config.shards().get(0).hosts()) {
+            try {
+                member.host(host).getConnection().close();
+                return false;
+            } catch (SQLException e) {
+                if ("28P01".equals(e.getSQLState())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static List<String> brief(GridConfig config, boolean warnings) {
@@ -198,6 +216,10 @@ public final class ServerCheck {
         DiskSettings.faults(connection, config.durability()).forEach(reason -> fault(where, "durability", reason));
         if (primary) {
             look(where, "rights", Level.BREAKS_PROMISE, () -> lookAtPrimary(shard, where, host, connection));
+            look(where, "publications", Level.FINE, () -> lookAtPublications(shard, where, host, connection));
+        }
+        if (primary && thorough) {
+            look(where, "dumps", Level.FINE, () -> findings.addAll(DumpRights.check(connection, where)));
         }
         if (thorough) {
             clocks.put(where, ServerClock.aheadMillis(connection));
@@ -249,6 +271,17 @@ public final class ServerCheck {
         if (migration != null) {
             lookAtOwner(where, host, migration.credentials(), connection);
         }
+    }
+
+    private void lookAtPublications(String shard, String where, HostAndPort host, Connection connection)
+            throws SQLException {
+        Publications.needs(
+                        config,
+                        shard,
+                        connection,
+                        as(config.database().credentials()).host(host))
+                .filter(SubscriberNeeds::subscribed)
+                .ifPresent(needs -> fault(where, "publications", Publications.advice(needs)));
     }
 
     private void lookAtOwner(String where, HostAndPort host, Credentials owner, Connection connection)

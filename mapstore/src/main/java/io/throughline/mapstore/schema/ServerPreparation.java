@@ -1,6 +1,7 @@
 package io.throughline.mapstore.schema;
 
 import static io.throughline.mapstore.schema.PreparationStep.DISK;
+import static io.throughline.mapstore.schema.PreparationStep.DUMPS;
 import static io.throughline.mapstore.schema.PreparationStep.EXISTING_DATABASE;
 import static io.throughline.mapstore.schema.PreparationStep.FLUSHED_COMMITS;
 import static io.throughline.mapstore.schema.PreparationStep.KEPT_WAL;
@@ -21,15 +22,19 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.internal.SubscriberNeeds;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import javax.sql.DataSource;
 import org.postgresql.core.Utils;
 import org.postgresql.util.PasswordUtil;
 
@@ -87,7 +92,7 @@ public final class ServerPreparation {
 
     /** What the primary's standbys receive with its WAL. */
     private List<PreparationStep> replicatedSteps() {
-        List<PreparationStep> steps = new ArrayList<>(List.of(ROLES, NEW_DATABASE, EXISTING_DATABASE));
+        List<PreparationStep> steps = new ArrayList<>(List.of(ROLES, NEW_DATABASE, EXISTING_DATABASE, DUMPS));
         steps.add(config.durability() == Durability.STANDBYS ? STATISTICS : FLUSHED_COMMITS);
         if (listsStandbys()) {
             steps.add(REPLICATOR);
@@ -152,6 +157,9 @@ public final class ServerPreparation {
                 if (host.equals(servers.primary())) {
                     own.addAll(missingSchemas(servers));
                     own.addAll(new UserTableGrants(config, servers).plan());
+                    if (!own.isEmpty()) {
+                        own.addAll(clearWarning(shard));
+                    }
                 }
                 own.forEach(sentence -> sentences.add(several ? servers.where(host) + ": " + sentence : sentence));
             });
@@ -164,15 +172,52 @@ public final class ServerPreparation {
         config.createdTables().stream().map(GridMapConfig::schema).forEach(schemas::add);
         String database = config.database().name();
         String verb = "Create";
+        boolean exists = true;
         try (Connection connection = servers.logIn(servers.primary(), database)) {
             schemas.removeAll(Queries.column(connection, "SELECT nspname FROM pg_namespace"));
         } catch (SQLException e) {
-            verb = "3D000".equals(e.getSQLState()) ? verb : "Create, if they are missing,";
+            exists = !"3D000".equals(e.getSQLState());
+            verb = exists ? "Create, if they are missing," : verb;
         }
+        String dumps = " From then on, pg_dump fails for a role that inherits neither " + values.get("owner")
+                + " nor pg_read_all_data, until it has the grants that doctor prints.";
         return schemas.isEmpty()
                 ? List.of()
                 : List.of(verb + " the schemas " + String.join(", ", schemas) + " with their tables in the database "
-                        + database + ".");
+                        + database + "." + (exists && schemas.contains(GridTables.SCHEMA) ? dumps : ""));
+    }
+
+    private List<String> clearWarning(ShardConfig shard) {
+        String maps = UserTables.of(shard.name(), config.maps()).stream()
+                .filter(map -> map.wholeMapCalls() == WholeMapCalls.STORED)
+                .filter(map -> map.userTable() != null && !map.userTable().readOnly())
+                .map(GridMapConfig::name)
+                .collect(joining(", "));
+        return maps.isEmpty()
+                ? List.of()
+                : List.of(
+                        "Let the grid's clients write to " + maps
+                                + ". A client's clear() deletes every row of the table."
+                                + " To prevent that, give the map whole-map-calls: refuse or read-only: true in throughline.yaml.");
+    }
+
+    /** Says what the shard's logical subscribers need before the migration, and changes nothing. */
+    public Optional<SubscriberNeeds> subscribers(ShardConfig shard, Administrator administrator) {
+        try (AdministratorSessions servers = AdministratorSessions.open(config, shard, administrator)) {
+            DataSource source =
+                    servers.source(servers.primary(), config.database().name());
+            Connection database;
+            try {
+                database = source.getConnection();
+            } catch (SQLException missingOrClosed) {
+                return Optional.empty(); // The migration asks again, as the owner of the tables.
+            }
+            return servers.on(servers.primary(), "looking at the publications", unused -> {
+                try (database) {
+                    return Publications.needs(config, shard.name(), database, source);
+                }
+            });
+        }
     }
 
     /**
