@@ -76,6 +76,7 @@ record MemberAnswer(Kind kind, ErrorCode code, String story) {
                     CALL_INCOMPLETE,
                     EXPIRY_UNSUPPORTED,
                     MAP_INTERCEPTED,
+                    ROW_CHANGED,
                     CLIENT_CLOSED -> refused ? Kind.REFUSED : Kind.ASK_THE_SHARD;
             case DATABASE_REFUSED, OVERLOADED, SHARD_UNAVAILABLE, NOT_REPLICATED ->
                 refused ? Kind.REFUSED_BY_THIS_MEMBER : Kind.ASK_THE_SHARD;

@@ -60,5 +60,7 @@ public enum ErrorCode {
     /** The map can't keep this time to live or max-idle time, because of its {@code entry-ttl}. */
     EXPIRY_UNSUPPORTED,
     /** The map has an interceptor, which only members can run, and no member has served the resilient client's call. */
-    MAP_INTERCEPTED
+    MAP_INTERCEPTED,
+    /** Another program has changed a row that the write depends on, and the call could not decide again. */
+    ROW_CHANGED
 }

@@ -66,7 +66,7 @@ public final class TortureOptions {
     @Option(
             names = "--keep-for",
             description =
-                    "Give the maps outside-writes: seen-at-once and keep-for: 1h. This adds a client that writes by SQL,"
+                    "Give the maps outside-writes: seen-at-once and keep-for: 1h. This adds keys that are rarely written by SQL,"
                             + " and the faults cut-feed, disable-triggers, drop-triggers and restore-shard.")
     private boolean keepFor;
 
@@ -185,7 +185,7 @@ public final class TortureOptions {
                         ? List.of(Workload.values())
                         : keys.stream().map(TortureOptions::named).toList());
         if (!keepFor) {
-            if (used.removeAll(Workload.of(ClientKind.SQL)) && keys != null) {
+            if (used.removeAll(List.of(Workload.SQL, Workload.TABLE_SQL)) && keys != null) {
                 throw new CommandFailed(ExitCode.USAGE, "--keys: sql and table-sql need --keep-for");
             }
         } else if ((formats.keys() == KeyFormat.ANY || formats.values() == ValueFormat.ANY)

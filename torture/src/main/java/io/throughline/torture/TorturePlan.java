@@ -40,7 +40,7 @@ record TorturePlan(
         RunFolder folder,
         String python) {
 
-    /** Each of the SQL client's threads has four keys, so it writes a key every 12 s on average. */
+    /** Each of the SQL client's threads has up to six keys, so it writes a key every 18 s on average. */
     private static final Duration SQL_PAUSE = Duration.ofSeconds(3);
 
     /** The kinds of client that can have a Near Cache. */

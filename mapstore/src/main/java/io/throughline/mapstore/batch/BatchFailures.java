@@ -86,6 +86,14 @@ final class BatchFailures {
                 .unknown(ErrorCode.WRITE_ALTERED, InterceptedRows.WHAT, InterceptedRows.WAY_OUT, null);
     }
 
+    static ThroughlineException changed(Pending pending) {
+        return pending.failure(
+                ErrorCode.ROW_CHANGED,
+                "another program has changed the row since this call read it",
+                "Read the key again, and repeat the call or its transaction.",
+                null);
+    }
+
     static ThroughlineException onOneMachine(Pending pending) {
         return pending.operation()
                 .unknown(
@@ -95,13 +103,15 @@ final class BatchFailures {
                         null);
     }
 
-    /** Of an attempt, which is not sent again. */
-    static ThroughlineException answerLost(PendingWrite attempt, SQLException failure) {
-        return attempt.operation()
+    /** Of an attempt or a conditional write, which is not sent again. */
+    static ThroughlineException answerLost(PendingWrite write, SQLException failure) {
+        return write.operation()
                 .unknown(
                         ErrorCode.WRITE_TIMEOUT,
                         "its answer was lost: " + failure.getMessage(),
-                        "The resilient client asks the shard then.",
+                        write.row().isConditional()
+                                ? "Read the key to see what became of it."
+                                : "The resilient client asks the shard then.",
                         failure);
     }
 

@@ -309,7 +309,9 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     private void complete(PendingWrite row, BatchReply reply) {
         AttemptOutcome outcome = reply.outcomeOf(row.row());
         SQLException refusal = reply.userRows().refusalOf(row.address());
-        if (refusal != null) {
+        if (reply.changed().contains(row.address())) {
+            row.fail(BatchFailures.changed(row));
+        } else if (refusal != null) {
             row.fail(BatchFailures.refusedByDatabase(row, refusal));
         } else if (reply.altered().contains(row.address())) {
             row.fail(BatchFailures.altered(row));
@@ -360,7 +362,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
      * time (docs/internals/model.md). Its client goes to the shard, where that is asked.
      */
     private static void inDoubt(PendingWrite row, SQLException failure) {
-        if (row.row().attempt() == null) {
+        if (row.row().mayBeSentTwice()) {
             row.maybeStored(failure);
         } else {
             row.fail(BatchFailures.answerLost(row, failure));

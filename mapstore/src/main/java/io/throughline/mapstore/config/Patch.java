@@ -84,6 +84,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Makes a failed commit say which keys it has stored, also in XA and its recovery.",
             "A commit that has stored a part can be called refused, and an XA commit hides its failures. Do not use XA."),
+    ROW_CONDITIONS(
+            Kind.CORRECTION,
+            LackedBy.ENTERPRISE,
+            "Lets the row decide conditional writes, entry processors and getForUpdate, if other programs write the map too.",
+            "These calls decide in memory, and can overwrite a change by SQL. Use the resilient map's putIfAbsent and replace."),
     PROCESSOR_VALUES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,

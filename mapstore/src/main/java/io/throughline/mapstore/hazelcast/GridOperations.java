@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast;
 import com.hazelcast.config.Config;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.operation.DefaultMapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MapOperationProvider;
@@ -14,6 +15,7 @@ import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.TransactionMap;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.HitOperation;
 import java.util.UUID;
@@ -26,10 +28,10 @@ final class GridOperations extends MapOperationProviders {
     private final MapOperationProvider ours;
     private final MapOperationProvider others;
 
-    private GridOperations(Predicate<String> maps, Config config, GetCounts counts, boolean directHits) {
+    private GridOperations(Predicate<String> maps, MapServiceContext service, GetCounts counts, boolean directHits) {
         this.maps = maps;
-        this.ours = new Ours(counts, directHits);
-        this.others = new Others(config);
+        this.ours = new Ours(service, counts, directHits);
+        this.others = new Others(service.getNodeEngine().getConfig());
     }
 
     /**
@@ -43,7 +45,7 @@ final class GridOperations extends MapOperationProviders {
             throws ReflectiveOperationException {
         StepFields.link();
         MapService service = engine.getService(MapService.SERVICE_NAME);
-        hooks.maps().replaceOperations(new GridOperations(maps, engine.getConfig(), counts, directHits));
+        hooks.maps().replaceOperations(new GridOperations(maps, service.getMapServiceContext(), counts, directHits));
         GridIndexes.putInto(hooks, service.getMapServiceContext(), maps);
         hooks.context()
                 .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);
@@ -57,10 +59,12 @@ final class GridOperations extends MapOperationProviders {
 
     private static final class Ours extends DefaultMapOperationProvider {
 
+        private final MapServiceContext service;
         private final GetCounts counts;
         private final boolean directHits;
 
-        Ours(GetCounts counts, boolean directHits) {
+        Ours(MapServiceContext service, GetCounts counts, boolean directHits) {
+            this.service = service;
             this.counts = counts;
             this.directHits = directHits;
         }
@@ -74,11 +78,15 @@ final class GridOperations extends MapOperationProviders {
          * Hazelcast's transactions (5.7.0, {@code TransactionalMapProxySupport}) load for {@code getForUpdate} only, and take a key that
          * isn't in memory for one that doesn't exist: {@code putIfAbsent} would overwrite its row. Other members, older ones too, know
          * what is asked for.
+         *
+         * <p>Members that can serve a map with other writers load a missing key anyway. There, a load also makes the commit depend on the row.
          */
         @Override
         public MapOperation createTxnLockAndGetOperation(
                 String map, Data key, long timeout, long ttl, UUID owner, boolean load, boolean blockReads) {
-            return super.createTxnLockAndGetOperation(map, key, timeout, ttl, owner, true, blockReads);
+            boolean loads = load
+                    || !StoreArguments.of(service.getMapContainer(map)).store().hasOtherWriters();
+            return super.createTxnLockAndGetOperation(map, key, timeout, ttl, owner, loads, blockReads);
         }
     }
 

@@ -56,6 +56,7 @@ public final class Patches implements AutoCloseable {
         Patch.TRANSACTION_READS,
         Patch.TRANSACTION_LOCKS,
         Patch.PROCESSOR_VALUES,
+        Patch.ROW_CONDITIONS,
         Patch.BACKUP_VALUES,
         Patch.TIME_TO_LIVE,
         Patch.INPUT_CHECK,

@@ -15,6 +15,7 @@ public class XaErrors implements HazelcastXAResource {
 
     /** What a member can say about a branch that it has not committed. */
     public enum Outcome {
+        XA_RBROLLBACK(XAException.XA_RBROLLBACK),
         XA_HEURRB(XAException.XA_HEURRB),
         XA_HEURMIX(XAException.XA_HEURMIX),
         XA_HEURHAZ(XAException.XA_HEURHAZ),
@@ -112,7 +113,16 @@ public class XaErrors implements HazelcastXAResource {
 
     @Override
     public int prepare(Xid xid) throws XAException {
-        return hazelcasts.prepare(xid);
+        try {
+            return hazelcasts.prepare(xid);
+        } catch (RuntimeException failure) {
+            XAException error = translate(failure);
+            if (error.errorCode != XAException.XA_RBROLLBACK) {
+                throw failure;
+            }
+            forget(xid); // No manager rolls a branch back after this code.
+            throw error;
+        }
     }
 
     @Override

@@ -141,6 +141,11 @@ public enum ColumnType {
         return expression;
     }
 
+    /** Returns SQL for the bytes that the driver receives, whatever the database's encoding is. */
+    public String asBytes(String expression) {
+        return this == BYTEA ? expression : "convert_to(" + asWritten(expression) + ", 'UTF8')";
+    }
+
     /** Returns SQL for the size in bytes. */
     public String bytes(String expression) {
         return "octet_length(" + asWritten(expression) + ")";

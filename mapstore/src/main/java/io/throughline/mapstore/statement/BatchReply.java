@@ -16,6 +16,7 @@ import java.util.Set;
  * @param durable whether the commit is as durable as promised. It is not if its wait for the standbys was cancelled, which PostgreSQL
  *     reports as a success with a warning
  * @param notApplied the attempts of the batch that their rows did not take
+ * @param changed the conditional writes whose rows were not as expected
  * @param altered the writes that a trigger or a rule has skipped or changed
  * @param expired the column of the last value of each expired entry that the batch has removed or overwritten
  * @param userRows the rows that are in users' tables
@@ -26,6 +27,7 @@ public record BatchReply(
         Obstacle obstacle,
         boolean durable,
         Map<RowAddress, AttemptOutcome> notApplied,
+        Set<RowAddress> changed,
         Set<RowAddress> altered,
         Map<RowAddress, Object> expired,
         UserRows userRows) {

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.Fingerprint;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
@@ -64,6 +65,15 @@ public final class UserRows {
                 .filter(row -> !holding.contains(row.key()))
                 .forEach(altered::add);
         return altered;
+    }
+
+    /** Returns the rows that were expected to be absent, and that another program has inserted between the check and our insert. */
+    List<RowAddress> insertedByOthers(List<RowWrite> writes) {
+        return writes.stream()
+                .filter(write -> write.expected() == Fingerprint.ABSENT)
+                .map(RowWrite::address)
+                .filter(row -> refused.containsKey(row) && found.containsKey(row))
+                .toList();
     }
 
     /** Returns PostgreSQL's error if it has refused this one row. */

@@ -38,6 +38,7 @@ public final class WriteStatement {
     private enum Kind {
         /** Comes first, so that listeners also hear of an expired entry that this batch overwrites. */
         EXPIRE,
+        CONDITIONAL,
         DELETE,
         ATTEMPT,
         UPSERT,
@@ -47,6 +48,8 @@ public final class WriteStatement {
         ONE_BY_ONE,
         /** The outcomes of the attempts among those. */
         OUTCOMES,
+        /** The conditional writes among those whose rows were not as expected. */
+        CHANGED,
         /** Comes after the writes of all tables, because a trigger of one table may change another. */
         READ_BACK;
 
@@ -55,6 +58,9 @@ public final class WriteStatement {
                 return List.of(ofPutOrDelete(row), READ_BACK);
             }
             if (row.table().has(Trait.COMPUTED_ROWS)) {
+                if (row.isConditional()) {
+                    return List.of(ONE_BY_ONE, CHANGED, READ_BACK);
+                }
                 return row.attempt() == null
                         ? List.of(ONE_BY_ONE, READ_BACK)
                         : List.of(ONE_BY_ONE, OUTCOMES, READ_BACK);
@@ -62,7 +68,7 @@ public final class WriteStatement {
             return switch (row.expiry().change()) {
                 case WITH_VALUE ->
                     row.table().has(Trait.ROW_ENDS) ? List.of(EXPIRE, ofPutOrDelete(row)) : List.of(ofPutOrDelete(row));
-                case KEPT -> List.of(CHANGE_VALUE);
+                case KEPT -> List.of(row.isConditional() ? CONDITIONAL : CHANGE_VALUE);
                 case ALONE -> List.of(CHANGE_END);
                 case REACHED -> List.of(EXPIRE);
             };
@@ -73,6 +79,9 @@ public final class WriteStatement {
         }
 
         private static Kind ofPutOrDelete(RowWrite row) {
+            if (row.isConditional()) {
+                return CONDITIONAL;
+            }
             if (row.deletes()) {
                 return DELETE;
             }
@@ -88,6 +97,8 @@ public final class WriteStatement {
                 case EXPIRE -> table.ends().expire(rows);
                 case CHANGE_VALUE -> table.ends().changeValues(rows);
                 case CHANGE_END -> table.ends().changeEnds(rows);
+                case CONDITIONAL -> table.batches().conditional(rows);
+                case CHANGED -> table.computedRows().changed(rows);
                 case DELETE -> table.batches().delete(rows);
                 case ATTEMPT -> table.batches().attempt(rows, maxClockSkew);
                 case UPSERT -> table.batches().put(rows);
@@ -190,6 +201,7 @@ public final class WriteStatement {
         }
         Map<RowAddress, AttemptOutcome> notApplied = new HashMap<>();
         Map<RowAddress, Object> expired = new HashMap<>();
+        Set<RowAddress> changed = new HashSet<>();
         UserRows userRows = new UserRows();
         for (Part part : parts) {
             part.sql().skipToLastResult(statement);
@@ -197,8 +209,16 @@ public final class WriteStatement {
                 switch (part.kind()) {
                     case ATTEMPT, OUTCOMES -> readOutcomes(result, part, notApplied);
                     case EXPIRE -> expired.putAll(part.table().ends().readExpired(result, part.rows()));
+                    case CONDITIONAL, CHANGED -> {
+                        while (result.next()) {
+                            changed.add(part.rows().get(result.getInt(1) - 1).address());
+                        }
+                    }
                     case ONE_BY_ONE -> userRows.readRefusals(result, part.rows());
-                    case READ_BACK -> userRows.readFound(result, part.table(), part.rows());
+                    case READ_BACK -> {
+                        userRows.readFound(result, part.table(), part.rows());
+                        changed.addAll(userRows.insertedByOthers(part.rows()));
+                    }
                     default -> {}
                 }
             }
@@ -222,12 +242,13 @@ public final class WriteStatement {
                             connection,
                             part.table(),
                             part.rows().stream()
-                                    .filter(write -> !notApplied.containsKey(write.address()))
+                                    .filter(write -> !notApplied.containsKey(write.address())
+                                            && !changed.contains(write.address()))
                                     .toList()));
                 }
             }
             return new BatchReply(
-                    writer, applied, obstacle, durable, Map.copyOf(notApplied), altered, expired, userRows);
+                    writer, applied, obstacle, durable, Map.copyOf(notApplied), changed, altered, expired, userRows);
         } catch (SQLException failure) {
             throw CommitGuard.failedAfterCommit(failure);
         }

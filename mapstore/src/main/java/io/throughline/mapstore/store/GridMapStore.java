@@ -19,11 +19,14 @@ import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.Fingerprint;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table.Trait;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -179,13 +183,29 @@ public final class GridMapStore
 
     @Override
     public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries) {
+        return storeAllAndKeep(entries, Conditions.NONE);
+    }
+
+    @Override
+    public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions) {
         Map<Object, Object> rows = new HashMap<>();
+        Set<Object> changed = conditions.changed();
         WritesTogether<PendingWrite> writes =
-                together((write, key) -> rows.compute(key, (same, none) -> await(write, key)));
+                together((write, key) -> rows.compute(key, (same, none) -> await(write, key, changed)));
         entries.forEach((key, value) -> {
             Verb verb = value == null ? Verb.REMOVE : Verb.PUT;
-            writes.add(key, () -> pending(verb, key, value, map().partitionOf(key)));
+            writes.add(
+                    key,
+                    () -> pending(
+                            verb,
+                            key,
+                            value,
+                            map().partitionOf(key),
+                            conditions.expected().applyAsLong(key)));
         });
+        if (changed != null) {
+            writes.leftAlone(changed);
+        }
         writes.end(map().table().keyType()::print);
         return rows;
     }
@@ -205,11 +225,11 @@ public final class GridMapStore
 
     @Override
     public void deleteAll(Collection<Object> keys) {
-        WritesTogether<PendingWrite> writes = together(this::await);
+        WritesTogether<PendingWrite> writes = together((write, key) -> await(write, key, null));
         for (Object key : keys) {
             Partition partition = map().partitionOf(key);
             if (!isOfBackup(partition)) {
-                writes.add(key, () -> pending(Verb.REMOVE, key, null, partition));
+                writes.add(key, () -> pending(Verb.REMOVE, key, null, partition, Fingerprint.ANY));
             }
         }
         writes.end(map().table().keyType()::print);
@@ -218,15 +238,15 @@ public final class GridMapStore
     /** Returns what {@link #await} does. */
     private @Nullable Object write(Verb verb, Object key, @Nullable Object value) {
         Partition partition = map().partitionOf(key);
-        PendingWrite write = pending(verb, key, value, partition);
+        PendingWrite write = pending(verb, key, value, partition, Fingerprint.ANY);
         if (!isOfBackup(partition)) {
             submit(write);
-            return await(write, key);
+            return await(write, key, null);
         }
         return null;
     }
 
-    private PendingWrite pending(Verb verb, Object key, @Nullable Object given, Partition partition) {
+    private PendingWrite pending(Verb verb, Object key, @Nullable Object given, Partition partition, long expected) {
         MapWiring map = map();
         TimedWrite timed = TimedWrite.of(given);
         Object value = timed.value();
@@ -238,7 +258,9 @@ public final class GridMapStore
                 map.features().forEach(feature -> feature.check(verb, row, value));
             }
             ColumnValue column = value == null ? null : row.check(value);
-            return new PendingWrite(new RowWrite(row, column, attempt, timed.expiry()), map.writeTimeout());
+            return new PendingWrite(
+                    new RowWrite(row, column, attempt, timed.expiry(), attempt == null ? expected : Fingerprint.ANY),
+                    map.writeTimeout());
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
         }
@@ -256,7 +278,9 @@ public final class GridMapStore
     }
 
     private void submitOneOfMany(PendingWrite write) {
-        write.comesWithMany();
+        if (!write.row().isConditional()) {
+            write.comesWithMany();
+        }
         submit(write);
     }
 
@@ -281,14 +305,18 @@ public final class GridMapStore
     }
 
     /** Returns the row that a put has left in a user's table, and null for every other write. */
-    private @Nullable Object await(PendingWrite write, Object key) {
+    private @Nullable Object await(PendingWrite write, Object key, @Nullable Set<Object> changed) {
         try {
             map().lanesOf(write.partition()).await(write);
             return readsBack() && !write.row().deletes() ? MapWiring.readBack(write) : null;
-        } catch (UnknownOutcomeException e) {
-            map().evict(key);
-            throw refusals().answer(e);
         } catch (ThroughlineException e) {
+            if (changed != null && e.code() == ErrorCode.ROW_CHANGED) {
+                changed.add(key);
+                return null;
+            }
+            if (e instanceof UnknownOutcomeException) {
+                map().evict(key);
+            }
             throw refusals().answer(e);
         } finally {
             map().features().forEach(feature -> feature.storeEnded(write));
@@ -302,20 +330,40 @@ public final class GridMapStore
 
     @Override
     public Map<Object, Object> loadAll(Collection<Object> keys) {
-        Map<Object, PendingLoad> loads = new LinkedHashMap<>();
-        for (Object key : keys) {
-            PendingLoad load = pendingLoad(key);
-            load.comesWithMany();
-            loads.put(key, submit(load));
-        }
         Map<Object, Object> values = new HashMap<>();
-        loads.forEach((key, load) -> {
+        submitLoads(keys, true).forEach((key, load) -> {
             Object value = value(load);
             if (value != null) {
                 values.put(key, value);
             }
         });
         return values;
+    }
+
+    @Override
+    public boolean hasOtherWriters() {
+        MapWiring wired = map;
+        return wired != null && wired.table().has(Trait.OTHER_WRITERS);
+    }
+
+    @Override
+    public Map<Object, ReadRow> read(Collection<Object> keys) {
+        Map<Object, ReadRow> rows = new HashMap<>();
+        submitLoads(keys, keys.size() > 1)
+                .forEach((key, load) -> rows.put(key, new ReadRow(value(load), Fingerprint.of(load.column()))));
+        return rows;
+    }
+
+    private Map<Object, PendingLoad> submitLoads(Collection<Object> keys, boolean ofMany) {
+        Map<Object, PendingLoad> loads = new LinkedHashMap<>();
+        for (Object key : keys) {
+            PendingLoad load = pendingLoad(key);
+            if (ofMany) {
+                load.comesWithMany();
+            }
+            loads.put(key, submit(load));
+        }
+        return loads;
     }
 
     private PendingLoad pendingLoad(Object key) {

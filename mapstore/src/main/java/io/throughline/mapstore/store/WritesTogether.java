@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -87,6 +88,13 @@ final class WritesTogether<W> {
             written.forEach(evict);
             throw error(print.andThen(RowOperation::shown));
         }
+    }
+
+    /** Waits for all writes, and counts those of some keys as not stored although they have not failed. */
+    void leftAlone(Set<Object> keys) {
+        awaitAll();
+        written.removeAll(keys);
+        unsent.addAll(keys);
     }
 
     private void awaitAll() {

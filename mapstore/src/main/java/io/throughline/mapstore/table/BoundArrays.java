@@ -51,6 +51,11 @@ final class BoundArrays implements UserStatements.Arrays {
         return numbers(Attempt::id);
     }
 
+    String expected() {
+        parameters.withArray("int8", rows.stream().map(RowWrite::expected).toArray(Long[]::new));
+        return "?::bigint[]";
+    }
+
     String texts(Function<RowWrite, String> text) {
         parameters.withArray("text", rows.stream().map(text).toArray(String[]::new));
         return "?::text[]";

@@ -7,6 +7,7 @@ import io.throughline.mapstore.attempt.Attempt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A member's writes to {@code entries}. Each column is one array, so batches of all sizes share a prepared statement. */
 final class EntriesBatches implements Table.Batches {
@@ -63,6 +64,35 @@ final class EntriesBatches implements Table.Batches {
             UPDATE {table} SET value = NULL, written_at = clock_timestamp()[[, expires_at = NULL]]
             WHERE {keys} AND value IS NOT NULL AND (not_before > 0 OR attempts IS NOT NULL) AND %s""";
 
+    /** PostgreSQL checks each condition again on a row for which it has waited, so no other write can come between. */
+    private static final String CONDITIONAL = """
+            WITH batch AS MATERIALIZED (
+                SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]?::bigint[])
+                    WITH ORDINALITY AS batch (<<map, >>key, partition, value, [[ttl, ]]expected, number)
+                WHERE %1$s{and_knows_ends}),
+            deleted AS (
+                DELETE FROM {table} AS row USING batch
+                WHERE %2$s AND %3$s = batch.expected AND batch.value IS NULL AND row.not_before <= 0 AND row.attempts IS NULL
+                RETURNING batch.number),
+            updated AS (
+                UPDATE {table} AS row SET partition = batch.partition, value = %4$s, written_at = clock_timestamp()
+                    [[, expires_at = CASE WHEN batch.ttl < 0 THEN row.expires_at ELSE %5$s END]]
+                FROM batch
+                WHERE %2$s AND %3$s = batch.expected AND (batch.value IS NOT NULL OR row.not_before > 0 OR row.attempts IS NOT NULL)
+                RETURNING batch.number),
+            inserted AS (
+                INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at[[, expires_at]])
+                SELECT <<batch.map, >>batch.key, batch.partition, %4$s, clock_timestamp()[[, %5$s]]
+                FROM batch WHERE batch.expected = %6$s AND batch.value IS NOT NULL
+                ON CONFLICT (<<map, >>key) DO UPDATE SET partition = excluded.partition, value = excluded.value,
+                    written_at = excluded.written_at[[, expires_at = excluded.expires_at]]
+                WHERE NOT ({row.live})
+                RETURNING <<row.map, >>row.key)
+            SELECT number FROM batch WHERE CASE
+                WHEN expected <> %6$s THEN number NOT IN (TABLE deleted UNION ALL TABLE updated)
+                WHEN value IS NOT NULL THEN (<<map, >>key) NOT IN (TABLE inserted)
+                ELSE EXISTS (SELECT FROM {table} AS row WHERE %2$s OFFSET 0) END""";
+
     private final EntriesLayout layout;
     private final String putOne;
     private final String putMany;
@@ -70,6 +100,9 @@ final class EntriesBatches implements Table.Batches {
     private final String attemptOutcome;
     private final String delete;
     private final String tombstone;
+
+    /** It is built at its first use, because a member may have thousands of maps that never need it. */
+    private volatile @Nullable String conditional;
 
     EntriesBatches(EntriesLayout layout) {
         String value = layout.value().fromParameter("batch.value");
@@ -116,12 +149,31 @@ final class EntriesBatches implements Table.Batches {
                         .withArray("int8", ids));
     }
 
+    @Override
+    public Sql conditional(List<RowWrite> rows) {
+        String text = conditional;
+        if (text == null) {
+            text = layout.fill(CONDITIONAL.formatted(
+                    MAY_WRITE,
+                    "<<row.map = batch.map AND >>row.key = batch.key AND {row.live}",
+                    Fingerprint.inSql(layout.value().asBytes("row.value")),
+                    layout.value().fromParameter("batch.value"),
+                    EntriesLayout.endAfter("batch.ttl"),
+                    Fingerprint.ABSENT));
+            conditional = text;
+        }
+        return withRows(Sql.of(text), rows)
+                .withArray("int8", rows.stream().map(RowWrite::expected).toArray(Long[]::new));
+    }
+
     private Sql withRows(Sql sql, List<RowWrite> rows) {
         layout.withKeysOf(sql, rows)
                 .withArray("int2", rows.stream().map(EntriesBatches::partition).toArray(Short[]::new))
                 .withArray(
                         layout.value(),
-                        rows.stream().map(EntriesBatches::column).toList());
+                        rows.stream()
+                                .<@Nullable Object>map(EntriesBatches::column)
+                                .toList());
         return layout.rowsExpire() ? sql.withArray("int8", EntriesEnds.timesToLive(rows)) : sql;
     }
 
@@ -129,7 +181,7 @@ final class EntriesBatches implements Table.Batches {
         return (short) row.address().partition();
     }
 
-    private static Object column(RowWrite row) {
-        return Objects.requireNonNull(row.value()).column();
+    private static @Nullable Object column(RowWrite row) {
+        return row.value() == null ? null : row.value().column();
     }
 }

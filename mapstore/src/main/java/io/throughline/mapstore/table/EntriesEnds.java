@@ -2,6 +2,7 @@ package io.throughline.mapstore.table;
 
 import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
 
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.Key;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -60,8 +61,13 @@ final class EntriesEnds implements Table.Ends {
                 layout.fill(CHANGE.formatted("expires_at", EntriesLayout.endAfter("batch.given"), "bigint", MAY_WRITE));
     }
 
+    /** A write that keeps its row's end has -1. */
     static Long[] timesToLive(List<RowWrite> rows) {
-        return rows.stream().map(row -> row.expiry().ttlMillis()).toArray(Long[]::new);
+        return rows.stream()
+                .map(row -> row.expiry().change() == Expiry.Change.KEPT
+                        ? -1
+                        : row.expiry().ttlMillis())
+                .toArray(Long[]::new);
     }
 
     @Override

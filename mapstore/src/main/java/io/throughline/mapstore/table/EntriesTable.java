@@ -52,7 +52,7 @@ public final class EntriesTable implements Table {
         return switch (trait) {
             case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> false;
             case ROW_ENDS -> layout.rowsExpire();
-            case CHANGE_NOTES -> config.isWatched();
+            case CHANGE_NOTES, OTHER_WRITERS -> config.isWatched();
         };
     }
 

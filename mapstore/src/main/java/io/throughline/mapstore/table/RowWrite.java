@@ -11,12 +11,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null to delete the row, or if only the expiry is written
  * @param attempt null for a plain write, which no row refuses
+ * @param expected the {@link Fingerprint} without which the row is left alone. An attempt has none.
  */
 public record RowWrite(
         RowAddress address,
         @Nullable ColumnValue value,
         @Nullable Attempt attempt,
-        Expiry expiry) {
+        Expiry expiry,
+        long expected) {
+
+    /** Makes a write that does not depend on what its row holds. */
+    public RowWrite(RowAddress address, @Nullable ColumnValue value, @Nullable Attempt attempt, Expiry expiry) {
+        this(address, value, attempt, expiry, Fingerprint.ANY);
+    }
 
     /** Makes a delete, or a put without a time to live. */
     public RowWrite(RowAddress address, @Nullable ColumnValue value, @Nullable Attempt attempt) {
@@ -25,6 +32,15 @@ public record RowWrite(
 
     public Table table() {
         return address.table();
+    }
+
+    public boolean isConditional() {
+        return expected != Fingerprint.ANY;
+    }
+
+    /** Tells whether a second copy does no harm. A conditional write could meet its expected value again, and apply twice. */
+    public boolean mayBeSentTwice() {
+        return attempt == null && !isConditional();
     }
 
     public boolean deletes() {

@@ -46,6 +46,8 @@ public interface Table {
         CHANGING_COLUMNS,
         /** Each row can have an end, after which its entry is absent. */
         ROW_ENDS,
+        /** Other programs are expected to write too, so the row decides each write that depends on a value. */
+        OTHER_WRITERS,
         /** The triggers of the change feed are on the table. */
         CHANGE_NOTES
     }
@@ -167,6 +169,9 @@ public interface Table {
         Sql put(List<RowWrite> rows);
 
         Sql delete(List<RowWrite> rows);
+
+        /** Puts and deletes the rows that are as expected. The last statement returns the positions of the others, counted from 1. */
+        Sql conditional(List<RowWrite> rows);
 
         /**
          * The last statement returns a row for each attempt: its position, counted from 1, and the name of its {@link AttemptOutcome}.

@@ -33,11 +33,13 @@ public final class UserBatches implements Table.Batches {
 
     private final UserLayout layout;
     private final UserStatements statements;
+    private final UserConditions conditions;
     private final String readBack;
 
     UserBatches(UserLayout layout, UserStatements statements, int maxValueBytes) {
         this.layout = layout;
         this.statements = statements;
+        this.conditions = new UserConditions(layout, statements);
         this.readBack = "SELECT key, written, CASE WHEN octet_length(document) <= " + maxValueBytes
                 + " THEN document END FROM (SELECT "
                 + layout.readKey() + " AS key, " + UserStatements.WRITTEN + " AS written, " + layout.document()
@@ -63,6 +65,16 @@ public final class UserBatches implements Table.Batches {
     @Override
     public Sql delete(List<RowWrite> rows) {
         return BoundArrays.bind(layout, rows, arrays -> statements.delete(arrays, SqlTerms.MAY_WRITE));
+    }
+
+    @Override
+    public Sql conditional(List<RowWrite> rows) {
+        return conditions.write(rows);
+    }
+
+    /** Returns the last statement of {@link #conditional}. */
+    public Sql changed(List<RowWrite> rows) {
+        return conditions.changed(rows);
     }
 
     @Override
@@ -109,6 +121,9 @@ public final class UserBatches implements Table.Batches {
     private String statementsOf(RowWrite row, Duration maxClockSkew) {
         Numbered arrays = new Numbered("$1::" + layout.keyParameter() + "[]", "$2", "$3", "$4");
         List<Column> columns = BoundArrays.fieldsOf(row).columns();
+        if (row.isConditional()) {
+            return conditions.write(arrays, row);
+        }
         if (row.deletes()) {
             return statements.delete(arrays, SqlTerms.MAY_WRITE);
         }

@@ -72,10 +72,15 @@ final class UserStatements {
                 + "))";
     }
 
+    /** Fails if the key has a row. */
+    String insert(Arrays arrays, List<Column> columns, String condition) {
+        return "INSERT INTO " + layout.table() + " " + names(columns) + " SELECT " + values(columns) + " FROM "
+                + source(arrays, condition);
+    }
+
     /** Returns the key if the row was inserted. */
     String insertIfAbsent(Arrays arrays, List<Column> columns) {
-        return "INSERT INTO " + layout.table() + " " + names(columns) + " SELECT " + values(columns) + " FROM "
-                + source(arrays, admitted())
+        return insert(arrays, columns, admitted())
                 + "\nWHERE NOT EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key()
                 + " = source.key OFFSET 0)"
                 + "\nON CONFLICT (" + layout.shape().key().quotedName() + ") DO NOTHING RETURNING " + layout.key()

@@ -55,6 +55,7 @@ final class UserTable implements Table {
         return switch (trait) {
             case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> true;
             case ROW_ENDS -> false;
+            case OTHER_WRITERS -> !readOnly;
             case CHANGE_NOTES -> config.isWatched();
         };
     }

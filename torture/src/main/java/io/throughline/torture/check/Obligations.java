@@ -3,6 +3,7 @@ package io.throughline.torture.check;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
+import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,10 @@ final class Obligations {
     private final Circumstances circumstances;
     private final DirectWrites direct;
     private final Ends ends;
+
+    /** SQL adds only to keys of the user's table, where the row decides every increment. */
+    private final boolean countedBySql;
+
     private final List<Obligation> obligations = new ArrayList<>();
     private final Map<Integer, Integer> lastOfClient = new HashMap<>();
     private final Map<Integer, CacheWrites> writesOfClient = new HashMap<>();
@@ -31,6 +36,9 @@ final class Obligations {
         this.circumstances = circumstances;
         this.direct = new DirectWrites(history, circumstances);
         this.ends = new Ends(history);
+        this.countedBySql = history.stream()
+                .anyMatch(operation ->
+                        operation.kind() == ClientKind.SQL && operation.action() instanceof Action.Increment);
     }
 
     /**
@@ -61,7 +69,8 @@ final class Obligations {
 
     private boolean isBehind(Operation operation) {
         boolean blind = operation.action() instanceof Action.Put || operation.action() instanceof Action.Remove;
-        boolean decidedByTheShard = DirectWrites.isResilient(operation) && !(operation.action() instanceof Action.Get);
+        boolean decidedByTheShard =
+                (countedBySql || DirectWrites.isResilient(operation)) && !(operation.action() instanceof Action.Get);
         // A write reaches the backups after the owner shows it, and before it is acknowledged.
         boolean ofBackup = operation.call() == Call.READ_BACKUP;
         return !blind

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Puts and removes with plain SQL, as docs/guides/sql.md describes it. Only the triggers tell the members about these writes. */
+/** Puts, removes and counts with plain SQL, as docs/guides/sql.md describes it. Only the triggers tell the members about these writes. */
 public final class SqlClient implements TortureClient {
 
     /** The error of a remove that has found no row. */
@@ -44,6 +44,10 @@ public final class SqlClient implements TortureClient {
             SELECT ?, note, amount, due FROM json_populate_record(NULL::shop.orders, ?)
             ON CONFLICT (id) DO UPDATE SET note = excluded.note, amount = excluded.amount""";
     private static final String REMOVE_ORDER = "DELETE FROM shop.orders WHERE id = ?";
+
+    private static final String COUNT_ORDER = """
+            INSERT INTO shop.orders (id, note, amount, due) VALUES (?, 1, 1.01, '2030-01-31')
+            ON CONFLICT (id) DO UPDATE SET note = orders.note::bigint + 1, amount = orders.amount + 1 RETURNING note""";
 
     private record Write(String shard, String sql, List<Object> parameters) {}
 
@@ -93,13 +97,22 @@ public final class SqlClient implements TortureClient {
                 statement.setObject(index + 1, write.parameters().get(index).toString(), Types.OTHER);
             }
             failure = AnswerKind.UNKNOWN;
-            if (statement.executeUpdate() == 0) {
+            Request done = request;
+            if (statement.execute()) {
+                try (ResultSet counted = statement.getResultSet()) {
+                    counted.next();
+                    done = new Request(
+                            request.map(),
+                            request.call(),
+                            Map.of(request.key(), new Action.Increment(counted.getLong(1))));
+                }
+            } else if (statement.getUpdateCount() == 0) {
                 // A statement that writes nothing waits for no standby, so a replaced primary may have answered it.
                 return answer(request, invoked, AnswerKind.REFUSED, NO_ROW);
             }
             // PostgreSQL only warns if a commit's wait for the standbys is cancelled.
             return statement.getWarnings() == null
-                    ? answer(request, invoked, AnswerKind.OK, "")
+                    ? answer(done, invoked, AnswerKind.OK, "")
                     : answer(request, invoked, failure, "UNKNOWN SQL warning: " + statement.getWarnings());
         } catch (SQLException e) {
             return answer(request, invoked, failure, failure + " SQL " + e.getSQLState() + ": " + e.getMessage());
@@ -111,6 +124,9 @@ public final class SqlClient implements TortureClient {
     }
 
     private static Write ofOrder(Object key, Action action) {
+        if (action instanceof Action.Increment) {
+            return new Write(OrdersTable.SHARD, COUNT_ORDER, List.of(key));
+        }
         return action instanceof Action.Put put
                 ? new Write(OrdersTable.SHARD, PUT_ORDER, List.of(key, ValueTexts.ORDER.value(put.value())))
                 : new Write(OrdersTable.SHARD, REMOVE_ORDER, List.of(key));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  */
 final class OrderRows {
 
-    private static final Pattern KEY_AND_TEXT = Pattern.compile("\\{\"id\":(-?\\d+),\"note\":\"([^\"]*-\\d+)\"");
+    private static final Pattern KEY_AND_TEXT = Pattern.compile("\\{\"id\":(-?\\d+),\"note\":\"((?:[^\"]*-)?\\d+)\"");
 
     private OrderRows() {}
 

@@ -64,6 +64,13 @@ enum Turn {
         }
     },
 
+    INCREMENT {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(key, new Action.Increment(0));
+        }
+    },
+
     /** Whoever comes first has it for good. */
     CLAIM {
         @Override

@@ -49,6 +49,8 @@ public enum Workload {
     MASKED_BULK("masked-bulk", Circle.CACHE, Turn.MASKED, MapName.MASKED),
     SHARED_MASKED("masked-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.MASKED),
     DESTROYED("destroyed", Circle.CACHE, Turn.DESTROYED, MapName.DESTROYED),
+    /** Here the row decides, so a program that adds by SQL can take part. */
+    TABLE_COUNTER("table-count", Circle.ROW, Turn.INCREMENT, MapName.ORDERS),
     /** These keys are read often and written rarely, because only an entry that outlasts its time to live can show a missed change. */
     SQL("sql", Circle.SQL, Turn.READ),
     TABLE_SQL("table-sql", Circle.SQL, Turn.READ, MapName.ORDERS);
@@ -81,14 +83,15 @@ public enum Workload {
         SHARD,
         STRATEGY,
         SQL,
+        ROW,
         ALL;
 
         boolean takes(ClientKind kind) {
             return switch (kind) {
-                case PLAIN, EMBEDDED -> this == CACHE || this == ALL || this == SQL;
+                case PLAIN, EMBEDDED -> this == CACHE || this == ROW || this == ALL || this == SQL;
                 case RESILIENT, PYTHON -> this == SHARD || this == ALL || this == SQL;
                 case STRATEGY -> this == STRATEGY;
-                case SQL -> this == SQL;
+                case SQL -> this == SQL || this == ROW;
             };
         }
     }
@@ -204,7 +207,8 @@ public enum Workload {
             boolean writes = kind == ClientKind.SQL || (Circle.CACHE.takes(kind) && random.nextInt(WRITE_EVERY) == 0);
             return writes ? Turn.WRITE : turn;
         }
-        boolean invalid = map == MapName.ORDERS && !isGrouped() && random.nextInt(INVALID_EVERY) == 0;
+        boolean invalid =
+                circle != Circle.ROW && map == MapName.ORDERS && !isGrouped() && random.nextInt(INVALID_EVERY) == 0;
         return invalid ? Turn.INVALID : turn;
     }
 }

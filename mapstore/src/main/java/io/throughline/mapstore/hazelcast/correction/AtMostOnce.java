@@ -71,7 +71,8 @@ final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Ope
     public void sendResponse(Operation answered, @Nullable Object response) {
         boolean wouldBeRepeated =
                 response instanceof RetryableException || response instanceof HazelcastInstanceNotActiveException;
-        caller.sendResponse(answered, stored && wouldBeRepeated ? unknownOutcome() : response);
+        HazelcastException unknown = stored && wouldBeRepeated ? unknownOutcome() : null;
+        caller.sendResponse(answered, unknown == null ? response : unknown);
     }
 
     /** Making a key's error also evicts that key, so each key gets one. The caller hears the last. */

@@ -86,6 +86,14 @@ final class Backups {
         UtilSteps.getPartitionOperationRunner(commit).sendBackupsAndResponse(carrier);
     }
 
+    /** Sends backups for which nobody waits. */
+    static void send(State state, List<Operation> backups) {
+        for (Operation backup : backups) {
+            UtilSteps.getPartitionOperationRunner(state)
+                    .sendBackupsAndResponse(Carrier.unanswered(state.getOperation(), backup));
+        }
+    }
+
     /** Returns the backup operation that Hazelcast would send. */
     static List<Operation> ofOperation(State state) {
         return state.getOperation() instanceof BackupAwareOperation operation && operation.shouldBackup()
@@ -116,17 +124,17 @@ final class Backups {
             operation.logError(failedInterceptor);
         }
         List<Operation> backups = backupsOf.apply(state);
+        Object answer = TransactionRows.answerOf(state);
         if (backups.isEmpty()) {
-            operation.sendResponse(operation.getResponse());
+            operation.sendResponse(answer);
             return;
         }
         // A partition's backups arrive in order, so the acknowledgement of the last one stands for all.
-        for (Operation backup : backups.subList(0, backups.size() - 1)) {
-            UtilSteps.getPartitionOperationRunner(state).sendBackupsAndResponse(Carrier.unanswered(operation, backup));
-        }
+        send(state, backups.subList(0, backups.size() - 1));
         Operation last = backups.get(backups.size() - 1);
         if (held == null) {
-            UtilSteps.getPartitionOperationRunner(state).sendBackupsAndResponse(Carrier.answering(operation, last));
+            UtilSteps.getPartitionOperationRunner(state)
+                    .sendBackupsAndResponse(Carrier.answering(operation, last, answer));
         } else {
             held.acknowledged = operation
                     .getNodeEngine()
@@ -135,7 +143,7 @@ final class Backups {
                             MapService.SERVICE_NAME, new Carrier(operation, last, true, null), state.getPartitionId())
                     .setTryCount(1)
                     .invoke();
-            operation.sendResponse(operation.getResponse());
+            operation.sendResponse(answer);
         }
     }
 
@@ -190,8 +198,8 @@ final class Backups {
         }
 
         /** The backups acknowledge to the operation's caller, as they do for Hazelcast's own backup. */
-        static Carrier answering(MapOperation operation, Operation backup) {
-            Carrier carrier = new Carrier(operation, backup, true, operation.getResponse());
+        static Carrier answering(MapOperation operation, Operation backup, @Nullable Object answer) {
+            Carrier carrier = new Carrier(operation, backup, true, answer);
             OperationAccessor.setCallId(carrier, operation.getCallId());
             OperationAccessor.setCallerAddress(carrier, operation.getCallerAddress());
             carrier.setClientCallId(operation.getClientCallId());

@@ -8,7 +8,9 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +31,15 @@ public record ChangesTogether(IMapOpStep hazelcasts) implements IMapOpStep {
 
     @Override
     public void runStep(State state) {
+        store(state, state.getToStore(), state.getToRemove(), Conditions.NONE);
+    }
+
+    /** Stores the changes of an operation, and gives each put the value that memory has to hold. */
+    static void store(State state, List<State> puts, List<State> removals, Conditions conditions) {
         MapContainer map = state.getRecordStore().getMapContainer();
         StoreArguments arguments = StoreArguments.of(map);
         Map<Object, @Nullable Object> changes = new LinkedHashMap<>();
-        for (State change : state.getToStore()) {
+        for (State change : puts) {
             Object value = arguments.value(change.getNewValue());
             change.setNewValue(Serialization.forHazelcast(value));
             changes.put(
@@ -41,12 +48,12 @@ public record ChangesTogether(IMapOpStep hazelcasts) implements IMapOpStep {
                             ? records.forStore(value, change.getTtl())
                             : value);
         }
-        for (State change : state.getToRemove()) {
+        for (State change : removals) {
             changes.put(arguments.key(change.getKey()), null);
         }
-        Map<Object, Object> rows = arguments.store().storeAllAndKeep(changes);
+        Map<Object, Object> rows = arguments.store().storeAllAndKeep(changes, conditions);
         if (!rows.isEmpty()) {
-            state.getToStore().forEach(change -> change.setNewValue(rows.get(arguments.key(change.getKey()))));
+            puts.forEach(change -> change.setNewValue(rows.get(arguments.key(change.getKey()))));
         }
     }
 

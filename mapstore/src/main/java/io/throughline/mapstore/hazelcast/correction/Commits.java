@@ -1,9 +1,11 @@
 package io.throughline.mapstore.hazelcast.correction;
 
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.internal.services.TransactionalService;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.internal.util.FutureUtil;
+import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.tx.TxnUnlockOperation;
@@ -22,6 +24,7 @@ import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.internal.KeyOutcomes;
+import io.throughline.mapstore.internal.XaErrors;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.RowOperation;
 import java.util.Collection;
@@ -64,7 +67,9 @@ public final class Commits {
                     Consumer<Collection<TransactionLogRecord>> commit = transaction instanceof XATransaction part
                             ? records -> branches.commit(part)
                             : commits::commit;
-                    CallHooks.wrapLog(transaction, log -> log instanceof Log ? log : new Log(log, commit));
+                    Consumer<Collection<TransactionLogRecord>> prepare =
+                            transaction instanceof XATransaction ? commits::prepareBranch : records -> {};
+                    CallHooks.wrapLog(transaction, log -> log instanceof Log ? log : new Log(log, prepare, commit));
                 }
                 return earlier.createTransactionalObject(map, transaction);
             }
@@ -76,7 +81,31 @@ public final class Commits {
         });
     }
 
+    /** Rolls a transaction back if it would write although a row that it has read has changed. */
+    private void checkRows(Collection<TransactionLogRecord> records) {
+        try {
+            if (!records.stream().allMatch(record -> record.newCommitOperation() instanceof TxnUnlockOperation)) {
+                TransactionRows.check(
+                        records,
+                        engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext());
+            }
+        } catch (HazelcastException refusal) {
+            FutureUtil.waitUntilAllResponded(new TransactionLog(records).rollback(engine));
+            throw refusal;
+        }
+    }
+
+    /** A branch votes against its commit, so that the transaction's other resources roll back too. */
+    private void prepareBranch(Collection<TransactionLogRecord> records) {
+        try {
+            checkRows(records);
+        } catch (HazelcastException refusal) {
+            throw new TransactionException(refusal.getMessage() + XaErrors.Outcome.XA_RBROLLBACK.sentence());
+        }
+    }
+
     private void commit(Collection<TransactionLogRecord> records) {
+        checkRows(records);
         Map<TransactionLogRecord, Throwable> failures = send(records);
         if (failures.isEmpty()) {
             return;
@@ -158,11 +187,22 @@ public final class Commits {
     /** Its commit throws or has ended when it returns, so it leaves Hazelcast no answers to judge. */
     private static final class Log extends TransactionLog {
 
+        private final Consumer<Collection<TransactionLogRecord>> prepare;
         private final Consumer<Collection<TransactionLogRecord>> commit;
 
-        Log(TransactionLog hazelcasts, Consumer<Collection<TransactionLogRecord>> commit) {
+        Log(
+                TransactionLog hazelcasts,
+                Consumer<Collection<TransactionLogRecord>> prepare,
+                Consumer<Collection<TransactionLogRecord>> commit) {
             super(hazelcasts.getRecords());
+            this.prepare = prepare;
             this.commit = commit;
+        }
+
+        @Override
+        public List<Future<Object>> prepare(NodeEngine engine) {
+            prepare.accept(getRecords());
+            return super.prepare(engine);
         }
 
         @Override

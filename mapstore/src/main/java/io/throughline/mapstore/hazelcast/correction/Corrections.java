@@ -48,7 +48,8 @@ final class Corrections {
 
     /** Returns the first step of an operation whose turn has come. */
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
-        Route route = InterceptorRoute.after(GridRecordStore.of(state).route(routeOf(state), state), state);
+        Route route = RowDecides.around(
+                InterceptorRoute.after(GridRecordStore.of(state).route(routeOf(state), state), state), state);
         Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
         // An operation without steps of its own, such as evict, never reaches the store.
         return hazelcasts == UtilSteps.DIRECT_RUN_STEP ? first : InputCheck.before(first, state);
@@ -77,7 +78,7 @@ final class Corrections {
         if (operation instanceof MultipleEntryOperation || operation instanceof PartitionWideEntryOperation) {
             Route once =
                     state.getEntryProcessor() instanceof EntryRemovingProcessor ? step -> step : AtMostOnce.of(state);
-            Route held = operation instanceof MultipleEntryOperation ? new HeldValues() : step -> step;
+            Route held = new HeldValues();
             return copying(state, Corrections::changedKeys, step -> held.inPlaceOf(once.inPlaceOf(step)));
         }
         if (operation instanceof SetTtlOperation) {

@@ -33,6 +33,7 @@ final class HeldValues implements RoutedStep.Route {
     /** Hazelcast's own step also uses entries that have expired and are not yet swept. This one loads them again. */
     private void find(State state) {
         GridRecordStore store = GridRecordStore.of(state);
+        values.clear(); // RowDecides may begin again.
         List<Data> missing = new ArrayList<>();
         for (Data key : state.getKeys()) {
             if (store.isInPartition(key)) {

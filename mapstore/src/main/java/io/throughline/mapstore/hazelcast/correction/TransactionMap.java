@@ -19,6 +19,7 @@ import com.hazelcast.transaction.TransactionalObject;
 import com.hazelcast.transaction.impl.Transaction;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -92,6 +93,31 @@ public final class TransactionMap extends TransactionalMapProxy {
             put(key, update);
         }
         return same;
+    }
+
+    @Override
+    public Object replace(Object key, Object value) {
+        readRow(key);
+        return super.replace(key, value);
+    }
+
+    @Override
+    public Object putIfAbsent(Object key, Object value) {
+        readRow(key);
+        return super.putIfAbsent(key, value);
+    }
+
+    @Override
+    public boolean remove(Object key, Object expected) {
+        readRow(key);
+        return super.remove(key, expected);
+    }
+
+    /** Makes the commit depend on the row, if other programs write it too ({@link TransactionRows}). */
+    private void readRow(Object key) {
+        if (StoreArguments.of(mapServiceContext.getMapContainer(name)).store().hasOtherWriters()) {
+            getForUpdate(key);
+        }
     }
 
     /** Hazelcast's own size asks the partitions. The keys come from a query, and take the transaction's writes into account. */

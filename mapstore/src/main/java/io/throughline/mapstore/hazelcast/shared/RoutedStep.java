@@ -4,6 +4,7 @@ import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,26 @@ public record RoutedStep(IMapOpStep step, Route route) implements IMapOpStep {
             @Override
             public @Nullable Step<?> nextStep(State state) {
                 return next;
+            }
+        };
+    }
+
+    /** Makes a step that may wait for a shard, on a thread of the stores' pool. */
+    public static IMapOpStep waiting(Consumer<State> action, Supplier<Step<?>> next) {
+        return new IMapOpStep() {
+            @Override
+            public boolean isLoadStep() {
+                return true;
+            }
+
+            @Override
+            public void runStep(State state) {
+                action.accept(state);
+            }
+
+            @Override
+            public Step<?> nextStep(State state) {
+                return next.get();
             }
         };
     }

@@ -7,7 +7,11 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.table.Fingerprint;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +19,18 @@ import org.jspecify.annotations.Nullable;
  * {@link Serialization#forHazelcast} converts in the other direction.
  */
 public record StoreArguments(MapServiceContext service, Source store) {
+
+    /** @param loaded what {@code MapLoader.load} returns */
+    public record ReadRow(@Nullable Object loaded, long fingerprint) {}
+
+    /**
+     * @param expected gives the fingerprint that a key's row must have
+     * @param changed collects the keys whose rows have another one. If it is null, their writes fail.
+     */
+    public record Conditions(
+            ToLongFunction<Object> expected, @Nullable Set<Object> changed) {
+        public static final Conditions NONE = new Conditions(key -> Fingerprint.ANY, null);
+    }
 
     /** A map store that may take serialized keys or values. */
     public interface Source {
@@ -38,6 +54,15 @@ public record StoreArguments(MapServiceContext service, Source store) {
          * @return the rows that were {@linkplain #readsBack read back}, by their keys
          */
         Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries);
+
+        /** Tells whether other programs write too, so that a write has to check in its row what it has read. */
+        boolean hasOtherWriters();
+
+        /** Loads rows, and returns an entry for every key. */
+        Map<Object, ReadRow> read(Collection<Object> keys);
+
+        /** As {@link #storeAllAndKeep(Map)}, for the rows that meet their conditions. */
+        Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions);
 
         /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */
         Serialized open(Serialized value);
