@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.table.Table;
 import java.nio.file.Path;
@@ -127,7 +128,10 @@ public final class RunningGrid {
         } catch (StartRefusedException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,
-                    "The table of map '" + name + "' cannot be used:"
+                    "The table of map '" + name + "' cannot be used"
+                            + CodedMessage.of(e)
+                                    .map(coded -> " (" + coded.code() + "):")
+                                    .orElse(":")
                             + String.valueOf(e.getMessage()).replaceFirst(".*", ""),
                     e);
         }

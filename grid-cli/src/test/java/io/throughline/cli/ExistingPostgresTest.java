@@ -263,7 +263,7 @@ class ExistingPostgresTest {
 
     @Test
     @Order(8)
-    void the_folder_refuses_what_contradicts_it_and_a_plain_up_starts_the_same_grid() {
+    void the_folder_refuses_what_contradicts_it_and_a_plain_up_starts_the_same_grid() throws IOException {
         launch("down").expect(ExitCode.DONE);
 
         assertThat(refusal("--postgres", url.replace("/shop", "/other"))).contains("uses the database shop");
@@ -272,9 +272,29 @@ class ExistingPostgresTest {
         assertThat(refusal("--durability", "provider")).contains("need --postgres");
         assertThat(refusal("--shards", "2")).contains("each --postgres");
 
-        launch("up", "--detach").expect(ExitCode.DONE);
+        Path notAFolder = Files.createFile(directory.config().resolve("member-jars"));
+        launch("up", "--detach").expect(ExitCode.FAILED);
+        assertThat(grid("status").out()).contains("member-1: it refused to start: " + notAFolder + " is not a folder");
+        Files.delete(notAFolder);
+
+        server.execute("shop", "ALTER TABLE customers RENAME TO clients");
+        assertThat(launch("up", "--detach").expect(ExitCode.DONE).out()).contains("has no table customers");
         assertThat(grid("get", "carts", "a").expect(ExitCode.DONE).out()).contains("kept");
         assertThat(directory.existingState().members()).hasSize(1);
+        theCommandsShowAMapThatIsOutOfService();
+    }
+
+    private void theCommandsShowAMapThatIsOutOfService() {
+        assertThat(grid("status").out())
+                .contains("map customers is out of service on member-1", "has no table customers");
+        assertThat(grid("status", "--json").json().at("/mapsOutOfService/0/map").asText())
+                .isEqualTo("customers");
+        assertThat(grid("doctor").expect(ExitCode.NO).out()).contains("map customers is out of service");
+        assertThat(grid("get", "customers", "1").expect(ExitCode.FAILED).err()).contains("MAP_OUT_OF_SERVICE");
+        assertThat(grid("audit").expect(ExitCode.FAILED).out())
+                .contains("not compared", "has no table customers", "carts");
+        assertThat(directory.member("member-1").resolve("state.json.refusal")).doesNotExist();
+        server.execute("shop", "ALTER TABLE clients RENAME TO customers");
     }
 
     @Test

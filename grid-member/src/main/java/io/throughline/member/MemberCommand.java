@@ -8,11 +8,13 @@ import io.throughline.member.log.MemberLog;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import io.throughline.member.process.MemberVersion;
+import io.throughline.member.process.RefusalFile;
 import io.throughline.member.running.GridMember;
 import io.throughline.member.running.LeaveHook;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -154,10 +156,12 @@ public final class MemberCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         MemberLog.configure(logFormat, name, levels());
+        Optional<RefusalFile> refusal = Optional.ofNullable(stateFile).map(RefusalFile::beside);
         LeaveHook hook = LeaveHook.install();
         try {
             GridMember member = GridMember.start(settings());
             hook.serving(member);
+            refusal.ifPresent(RefusalFile::delete);
             ExitCode code = member.endedByItself().join();
             hook.decided();
             member.close();
@@ -169,6 +173,7 @@ public final class MemberCommand implements Callable<Integer> {
             return code.status();
         } catch (MemberStartException e) {
             hook.decided();
+            refusal.ifPresent(file -> file.write(String.valueOf(e.getMessage())));
             complain(e.getMessage());
             if (verbose) {
                 e.printStackTrace();

@@ -62,5 +62,7 @@ public enum ErrorCode {
     /** The map has an interceptor, which only members can run, and no member has served the resilient client's call. */
     MAP_INTERCEPTED,
     /** Another program has changed a row that the write depends on, and the call could not decide again. */
-    ROW_CHANGED
+    ROW_CHANGED,
+    /** The map's table is missing or does not fit, or a role lacks rights on it. The grid's other maps are not affected. */
+    MAP_OUT_OF_SERVICE
 }

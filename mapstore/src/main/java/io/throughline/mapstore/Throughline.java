@@ -20,7 +20,7 @@ import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.schema.CheckedGrid;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.SchemaMigration;
-import io.throughline.mapstore.schema.UserTables;
+import io.throughline.mapstore.schema.TableWatch;
 import io.throughline.mapstore.settings.HazelcastBuild;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.shard.ShardConnections;
@@ -30,6 +30,7 @@ import io.throughline.mapstore.store.ShardAccess;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +59,7 @@ public final class Throughline implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Throughline.class);
 
     private final GridConfig config;
+    private final TableWatch tableWatch;
     private final CheckedGrid grid;
     private final MeterRegistry meters;
     private final List<ShardAccess> shards;
@@ -68,8 +70,9 @@ public final class Throughline implements AutoCloseable {
     private final Set<String> nearCached = ConcurrentHashMap.newKeySet();
     private volatile @Nullable MemberStores stores;
 
-    private Throughline(GridConfig config, CheckedGrid grid, MeterRegistry meters) {
-        this.config = config;
+    private Throughline(TableWatch tableWatch, CheckedGrid grid, MeterRegistry meters) {
+        this.tableWatch = tableWatch;
+        this.config = tableWatch.tables().config();
         this.grid = grid;
         this.meters = meters;
         ShardConnections connections = new ShardConnections(
@@ -78,7 +81,7 @@ public final class Throughline implements AutoCloseable {
                 .map(shard -> ShardAccess.open(shard, config.connections(), connections, meters))
                 .toList();
         this.pools = shards.stream().map(ShardAccess::pool).toList();
-        this.queries = new ShardQueries(config, pools, connections);
+        this.queries = new ShardQueries(tableWatch.tables(), pools, connections);
     }
 
     /** As {@link #open(Path, MeterRegistry)}, with Micrometer's global registry. */
@@ -99,7 +102,7 @@ public final class Throughline implements AutoCloseable {
             SchemaMigration.migrate(config);
         }
         CheckedGrid grid = SchemaCheck.verify(config);
-        return new Throughline(UserTables.lookUp(config), grid, meters);
+        return new Throughline(TableWatch.open(config), grid, meters);
     }
 
     /**
@@ -200,13 +203,14 @@ public final class Throughline implements AutoCloseable {
         }
         stores = new MemberStores(
                 hazelcast,
-                config,
+                tableWatch.tables(),
                 grid.gridId(),
                 grid.shardMap(),
                 shards,
                 meters,
                 shard -> termination.fenced(hazelcast, shard));
         joinRefusal.watchLogOf(hazelcast);
+        tableWatch.start();
     }
 
     void mergeBegins() {
@@ -268,7 +272,15 @@ public final class Throughline implements AutoCloseable {
     }
 
     public GridConfig config() {
-        return config;
+        return tableWatch.tables().config();
+    }
+
+    /**
+     * Returns the cause and the way out for each map that this member refuses because of its table, by the map's name. Such a map comes
+     * back by itself once the table can be used. This call does not block.
+     */
+    public Map<String, String> mapsOutOfService() {
+        return tableWatch.tables().outages();
     }
 
     /** Whether this member has joined and has recently heard from a majority of {@code members}. If not, it refuses requests. */
@@ -366,6 +378,7 @@ public final class Throughline implements AutoCloseable {
     /** Finishes the writes in progress, gives up the right to write, and closes the connections. Idempotent. */
     @Override
     public void close() {
+        tableWatch.close();
         MemberStores attached = stores;
         if (attached != null) {
             attached.close();

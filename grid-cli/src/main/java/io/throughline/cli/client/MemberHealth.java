@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What a member says of itself.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param reason why it isn't ready, or why its health can't be seen; else empty
  * @param undeclaredMaps that it has in memory, and that no shard has
  * @param writableShards the shards that it can write to
+ * @param mapsOutOfService why it refuses a map, by the map's name
  */
 public record MemberHealth(
         boolean ready,
@@ -20,10 +23,21 @@ public record MemberHealth(
         String strangers,
         String reason,
         List<String> undeclaredMaps,
-        List<String> writableShards) {
+        List<String> writableShards,
+        Map<String, String> mapsOutOfService) {
+
+    private static final String REFUSED = "it refused to start: ";
+
+    public static MemberHealth refused(String reason) {
+        return notReady(REFUSED + reason);
+    }
+
+    public boolean refusedToStart() {
+        return reason.startsWith(REFUSED);
+    }
 
     public static MemberHealth notReady(String reason) {
-        return new MemberHealth(false, false, "", reason, List.of(), List.of());
+        return new MemberHealth(false, false, "", reason, List.of(), List.of(), Map.of());
     }
 
     public static MemberHealth of(MemberPages member) {
@@ -45,9 +59,13 @@ public record MemberHealth(
                             .filter(check -> check.path("details").has("primary")
                                     && check.path("ok").asBoolean())
                             .map(check -> check.path("name").asText())
-                            .toList());
+                            .toList(),
+                    answer.findPath("outOfService")
+                            .propertyStream()
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey, map -> map.getValue().asText())));
         } catch (MemberPages.NotOffered e) {
-            return new MemberHealth(true, true, "", String.valueOf(e.getMessage()), List.of(), List.of());
+            return new MemberHealth(true, true, "", String.valueOf(e.getMessage()), List.of(), List.of(), Map.of());
         } catch (IOException e) {
             return notReady("it does not answer (" + e.getMessage() + ")");
         }

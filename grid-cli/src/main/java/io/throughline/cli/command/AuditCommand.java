@@ -114,6 +114,13 @@ final class AuditCommand implements Callable<Integer> {
                 results.put("*", new AuditResult(0, 0, 0, 0, List.of(), List.of(), audited.unread(), Duration.ZERO));
             }
             for (GridMapConfig map : audited.maps()) {
+                try {
+                    running.map(map.name());
+                } catch (CommandFailed unusable) {
+                    Map<String, String> reason = Map.of("map " + map.name(), String.valueOf(unusable.getMessage()));
+                    results.put(map.name(), new AuditResult(0, 0, 0, 0, List.of(), List.of(), reason, Duration.ZERO));
+                    continue;
+                }
                 Duration timeToLive = timeToLive(hazelcast, map.name(), hazelcastYaml);
                 Audit.Options options = new Audit.Options(wanted, timeToLive, patience, values, repair);
                 results.put(

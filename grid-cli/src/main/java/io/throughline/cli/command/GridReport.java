@@ -8,6 +8,7 @@ import io.throughline.cli.source.Members;
 import io.throughline.mapstore.config.Durability;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,27 @@ record GridReport(
                 .flatMap(member -> member.state().undeclaredMaps().stream())
                 .distinct()
                 .sorted()
+                .toList();
+    }
+
+    /** A map that some members refuse for one reason. */
+    record Outage(String map, String reason, List<String> members) {}
+
+    List<Outage> outages() {
+        return members.stream()
+                .flatMap(member -> member.state().mapsOutOfService().entrySet().stream())
+                .distinct()
+                .sorted(Map.Entry.comparingByKey())
+                .map(outage -> new Outage(
+                        outage.getKey(),
+                        outage.getValue(),
+                        members.stream()
+                                .filter(member -> outage.getValue()
+                                        .equals(member.state()
+                                                .mapsOutOfService()
+                                                .get(outage.getKey())))
+                                .map(member -> member.known().name())
+                                .toList()))
                 .toList();
     }
 }

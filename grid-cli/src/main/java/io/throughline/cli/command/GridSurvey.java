@@ -44,7 +44,7 @@ final class GridSurvey {
                     config.file(),
                     source.supervision().orElse(null),
                     config.durability(),
-                    ask(known),
+                    ask(source, known),
                     shards(source, config, config.shards(), metrics),
                     source.adviceWithoutMembers(),
                     source.isStopped() ? ExistingMaps.declaredIn(config) : ExistingMaps.find(config, Duration.ZERO));
@@ -59,22 +59,25 @@ final class GridSurvey {
                     settings,
                     source.supervision().orElse(null),
                     Durability.STANDBYS,
-                    ask(members.now()),
+                    ask(source, members.now()),
                     List.of(),
                     source.adviceWithoutMembers(),
                     new ExistingMaps(List.of(), Map.of()));
         }
     }
 
-    private static List<GridReport.Member> ask(List<Members.Member> members) {
+    private static List<GridReport.Member> ask(GridSource source, List<Members.Member> members) {
         return members.parallelStream()
-                .map(member -> new GridReport.Member(member, health(member)))
+                .map(member -> new GridReport.Member(member, health(source, member)))
                 .toList();
     }
 
-    private static MemberHealth health(Members.Member member) {
+    private static MemberHealth health(GridSource source, Members.Member member) {
         MemberPages pages = member.pages();
-        return pages == null ? MemberHealth.notReady(member.absence()) : MemberHealth.of(pages);
+        MemberHealth health = pages == null ? MemberHealth.notReady(member.absence()) : MemberHealth.of(pages);
+        return health.serves()
+                ? health
+                : source.refusalOf(member.name()).map(MemberHealth::refused).orElse(health);
     }
 
     /** @param metrics each member's, for what it has read from standbys */

@@ -30,6 +30,14 @@ final class StatusJson {
                 .put("writesChecked", safety.checked())
                 .put("writes", safety.verdict() + ": " + safety.reason());
         report.undeclaredMaps().forEach(root.putArray("undeclaredMaps")::add);
+        ArrayNode outages = root.putArray("mapsOutOfService");
+        for (GridReport.Outage outage : report.outages()) {
+            outage.members()
+                    .forEach(outages.addObject()
+                            .put("map", outage.map())
+                            .put("reason", outage.reason())
+                            .putArray("members")::add);
+        }
         MapList.addTo(root, report.maps())
                 .put("mapsComplete", !report.stopped() && report.maps().unread().isEmpty());
         ArrayNode members = root.putArray("members");

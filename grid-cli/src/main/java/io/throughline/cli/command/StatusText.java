@@ -24,6 +24,10 @@ record StatusText(GridReport report) {
         screen.print("@|bold," + colour + " " + safety.verdict() + "|@: " + safety.reason());
         if (report.stopped()) {
             screen.print("Grid in " + report.folder() + ": stopped. './grid up' starts it.");
+            report.members().stream()
+                    .filter(member -> member.state().refusedToStart())
+                    .forEach(member -> screen.printRaw(
+                            "  " + member.known().name() + ": " + member.state().reason()));
             return;
         }
         screen.print("Grid in " + report.folder() + ": "
@@ -65,6 +69,10 @@ record StatusText(GridReport report) {
     }
 
     private void printWarnings(Screen screen) {
+        for (GridReport.Outage outage : report.outages()) {
+            screen.print("  @|red map " + outage.map() + " is out of service|@ on "
+                    + String.join(", ", outage.members()) + ": " + outage.reason());
+        }
         if (!report.undeclaredMaps().isEmpty()) {
             screen.print("  @|yellow maps in memory only|@: " + String.join(", ", report.undeclaredMaps())
                     + ". Declare them below 'maps:' in " + report.settings()

@@ -97,6 +97,10 @@ record WriteSafety(boolean safe, boolean taken, boolean checked, String verdict,
             }
             shard.obstacles().forEach(fault -> waiting.add(shard.name() + ": " + fault.text()));
         }
+        report.outages().stream()
+                .map(outage -> "map " + outage.map() + " is out of service")
+                .distinct()
+                .forEach(waiting::add);
         return waiting;
     }
 

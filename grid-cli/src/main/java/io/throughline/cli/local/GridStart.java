@@ -154,7 +154,11 @@ public final class GridStart {
     private void migrate(Path settings) {
         goOn();
         tell("", "bringing the schema up to date");
-        Throughline.open(settings).close();
+        try (Throughline opened = Throughline.open(settings)) {
+            opened.mapsOutOfService()
+                    .forEach((map, reason) ->
+                            tell("", "map " + map + " has a problem, and the grid starts nevertheless: " + reason));
+        }
     }
 
     private void startMembers(RunningMembers members) {

@@ -66,6 +66,11 @@ public sealed interface GridSource permits UpFolder, InitFolder {
      */
     Members members(int expected);
 
+    /** Returns why the last start of a member has failed, if the folder knows that. */
+    default Optional<String> refusalOf(String member) {
+        return Optional.empty();
+    }
+
     /** Describes a host that throughline.yaml lists for this shard. */
     ShardNode node(String shard, HostAndPort host);
 

@@ -7,6 +7,7 @@ import io.throughline.cli.folder.MemberProcesses;
 import io.throughline.cli.local.ClusterName;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.member.pages.MemberPages;
+import io.throughline.member.process.RefusalFile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,5 +87,11 @@ record UpFolder(GridDirectory directory, GridState state) implements GridSource 
     @Override
     public String adviceWithoutMembers() {
         return "'./grid status' shows what runs, './grid up' starts it.";
+    }
+
+    @Override
+    public Optional<String> refusalOf(String member) {
+        return RefusalFile.beside(directory.member(member).resolve("state.json"))
+                .read();
     }
 }

@@ -184,6 +184,12 @@ public final class Doctor {
                             MemberPages.at(URI.create(member.path("health").asText())))
                     .json(MemberPages.READINESS);
             if (ready.path("member").asText().equals(address)) {
+                ready.findPath("outOfService")
+                        .forEachEntry((map, reason) -> findings.add(new Finding(
+                                Level.BREAKS_PROMISE,
+                                MemberFindings.subject(address),
+                                "tables",
+                                "map " + map + " is out of service: " + reason.asText())));
                 ready.findPath("remarks")
                         .forEach(remark -> findings.add(new Finding(
                                 Level.COSTS_SPEED, MemberFindings.subject(address), "jvm", remark.asText())));

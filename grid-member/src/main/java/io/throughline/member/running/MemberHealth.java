@@ -127,6 +127,7 @@ final class MemberHealth implements AutoCloseable {
             probes.add(probe.start());
         });
         checks.add(() -> undeclared(grid.undeclaredMaps()));
+        checks.add(() -> outages(grid.mapsOutOfService()));
         checks.add(() -> patches(grid.patches()));
         checks.add(() -> initialLoads(grid.initialLoads()));
         checks.add(() -> changeFeeds(grid.changeFeeds()));
@@ -189,6 +190,11 @@ final class MemberHealth implements AutoCloseable {
         return lacking.isEmpty()
                 ? List.of()
                 : List.of(Check.of("patches", "").with(Map.of("brokenPromises", broken, "lacking", lacking)));
+    }
+
+    /** The member stays ready, because it serves its other maps. */
+    private static List<Check> outages(Map<String, String> maps) {
+        return maps.isEmpty() ? List.of() : List.of(Check.of("tables", "").with(Map.of("outOfService", maps)));
     }
 
     /** It serves nevertheless. */

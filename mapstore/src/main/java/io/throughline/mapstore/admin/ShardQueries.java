@@ -11,7 +11,7 @@ import io.throughline.mapstore.shard.ShardLook;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.ShardProbe;
 import io.throughline.mapstore.shard.StandbyAddresses;
-import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.MemberTables;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +25,14 @@ public final class ShardQueries {
     private static final int SHOWN_CHARACTERS = 1_000;
 
     private final GridConfig config;
+    private final MemberTables tables;
     private final List<ShardPool> pools;
     private final StandbyAddresses standbyAddresses;
 
     /** @param pools one for each shard, in the order of the configuration */
-    public ShardQueries(GridConfig config, List<ShardPool> pools, ShardConnections connections) {
-        this.config = config;
+    public ShardQueries(MemberTables tables, List<ShardPool> pools, ShardConnections connections) {
+        this.config = tables.config();
+        this.tables = tables;
         this.pools = pools;
         this.standbyAddresses = new StandbyAddresses(connections);
     }
@@ -47,7 +49,7 @@ public final class ShardQueries {
     public Optional<StoredRow> row(String shard, String map, String key, boolean withValue) throws SQLException {
         GridMapConfig mapConfig = config.map(map).orElseThrow(() -> new IllegalArgumentException(config.missing(map)));
         try (ShardConnection connection = poolOf(shard).connect()) {
-            return Table.of(mapConfig)
+            return tables.of(mapConfig)
                     .lookUp(connection.jdbc(), key, withValue ? SHOWN_CHARACTERS : 0)
                     .map(row ->
                             new StoredRow(row.removed() || row.expired(), row.bytes(), row.writtenAt(), row.value()));

@@ -33,7 +33,7 @@ import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.store.ShardAccess;
-import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.MemberTables;
 import io.throughline.mapstore.writer.GridMembers;
 import java.time.Duration;
 import java.util.List;
@@ -69,14 +69,14 @@ public final class MemberStores implements AutoCloseable {
      */
     public MemberStores(
             HazelcastInstance hazelcast,
-            GridConfig config,
+            MemberTables tables,
             UUID gridId,
             ShardMap shardMap,
             List<ShardAccess> shards,
             MeterRegistry meters,
             Consumer<String> whenFenced) {
         this.hazelcast = hazelcast;
-        this.config = config;
+        this.config = tables.config();
         MemberInternals member = MemberInternals.of(hazelcast);
         List<ShardPool> pools = shards.stream().map(ShardAccess::pool).toList();
         // These two may refuse the start, so they come before the core starts its threads.
@@ -84,7 +84,7 @@ public final class MemberStores implements AutoCloseable {
         Patches patches = new Patches(member, config);
         this.gridMembers = new GridMembers(gridId, pools);
         patches.guardJoins(gridMembers);
-        this.core = new MemberCore(member, config, patches, shardMap, shards, meters, whenFenced);
+        this.core = new MemberCore(member, tables, patches, shardMap, shards, meters, whenFenced);
         HeapGuard heap = new HeapGuard(core);
         this.feeds = new ChangeFeeds(core);
         this.loads = new Loading(core, heap::isShortOfRoom, feeds::haveBegun);
@@ -100,7 +100,7 @@ public final class MemberStores implements AutoCloseable {
                 new NearCacheSupport(core));
         this.purge = new TombstonePurge(
                 pools,
-                config.tables().stream().map(Table::of).toList(),
+                config.tables().stream().map(tables::of).toList(),
                 config.attempts().tombstoneRetention(),
                 () -> member.isJoined() && core.membership().isMaster());
         open(member);
@@ -150,7 +150,7 @@ public final class MemberStores implements AutoCloseable {
         if (mapConfig.sharesTable()) {
             warnOfIgnoredSettings(mapConfig);
         }
-        return new MapWiring(core, Table.of(mapConfig), features);
+        return new MapWiring(core, core.tables().follow(mapConfig), features);
     }
 
     /**

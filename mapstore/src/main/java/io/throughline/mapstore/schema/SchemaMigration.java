@@ -78,7 +78,10 @@ public final class SchemaMigration {
                 "throughline migration");
     }
 
-    /** As {@link #migrate(GridConfig, MigrationConfig)}, for a start, with the role of the config's migration section. */
+    /**
+     * As {@link #migrate(GridConfig, MigrationConfig)}, for a start, with the role of the config's migration section. A user's table that
+     * cannot get its triggers is left to the member's {@link TableWatch}.
+     */
     public static void migrate(GridConfig config) {
         MigrationConfig migration =
                 Objects.requireNonNull(config.migration(), "no migration block to take a role from");
@@ -93,12 +96,16 @@ public final class SchemaMigration {
      *     or can't be reached or changed
      */
     public static void migrate(GridConfig config, MigrationConfig migration) {
-        new SchemaMigration(config, migration, InstantSource.system(), null).run(Subscribers.UNPREPARED);
+        new SchemaMigration(config, migration, InstantSource.system(), null)
+                .run(Subscribers.UNPREPARED)
+                .throwIfAny();
     }
 
     /** As {@link #migrate(GridConfig, MigrationConfig)}, once the user has said that the logical subscribers have the new tables. */
     public static void migrateForReadySubscribers(GridConfig config, MigrationConfig migration) {
-        new SchemaMigration(config, migration, InstantSource.system(), null).run(Subscribers.READY);
+        new SchemaMigration(config, migration, InstantSource.system(), null)
+                .run(Subscribers.READY)
+                .throwIfAny();
     }
 
     /** Returns the SQL that {@link #migrate(GridConfig, MigrationConfig)} would run on each shard, and changes nothing. */
@@ -140,7 +147,9 @@ public final class SchemaMigration {
                 .open(config.shards());
     }
 
-    private void run(Subscribers subscribers) {
+    /** Returns why some of the users' tables have not got their triggers. */
+    private Refusals run(Subscribers subscribers) {
+        Refusals refusals = new Refusals();
         String decider = GridAgreement.decider(config);
         try (ShardSessions sessions = open()) {
             sessions.on(decider, "waiting for other migrations", connection -> {
@@ -155,15 +164,14 @@ public final class SchemaMigration {
             if (dryRun == null) {
                 config.shards().forEach(this::migrateSchemas);
                 makeGrid(sessions, decider);
-                Refusals refusals = new Refusals();
                 config.shardNames()
                         .forEach(shard ->
                                 createTriggers(sessions, shard).forEach(reason -> refusals.add(shard + ": " + reason)));
-                refusals.throwIfAny();
             } else {
                 config.shards().forEach(shard -> describe(sessions, shard, dryRun));
             }
         }
+        return refusals;
     }
 
     private void protectSubscribers(ShardSessions sessions, boolean mayPostpone) {
@@ -208,7 +216,8 @@ public final class SchemaMigration {
                 connection -> UserTables.on(connection, config, UserTables.of(shard.name(), config.maps())));
         Stream.concat(tables.refusals(config).stream(), createTriggers(sessions, shard.name()).stream())
                 .distinct()
-                .forEach(reason -> script.accept("-- Members will not start yet. " + reason.replaceAll("\\R", " ")));
+                .forEach(reason ->
+                        script.accept("-- Members will not serve this map yet. " + reason.replaceAll("\\R", " ")));
     }
 
     private List<String> createTriggers(ShardSessions sessions, String shard) {

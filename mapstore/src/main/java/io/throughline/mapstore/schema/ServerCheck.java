@@ -41,7 +41,7 @@ public final class ServerCheck {
             SELECT FROM pg_roles WHERE rolname = ? AND has_database_privilege(oid, current_database(), 'CREATE')""";
 
     /** The checks whose faults stop a starting member, or take a map out of service. */
-    private static final Set<String> OF_START = Set.of("rights", "tables", "grid");
+    private static final Set<String> OF_START = Set.of("rights", "tables", "grid", "publications");
 
     private enum Purpose {
         /** The servers have just been prepared, and may lack the grid's tables. */
@@ -281,6 +281,8 @@ public final class ServerCheck {
                         connection,
                         as(config.database().credentials()).host(host))
                 .filter(SubscriberNeeds::subscribed)
+                // A starting member postpones a mere upgrade.
+                .filter(needs -> purpose != Purpose.NEXT_START || !needs.upgradeOnly())
                 .ifPresent(needs -> fault(where, "publications", Publications.advice(needs)));
     }
 

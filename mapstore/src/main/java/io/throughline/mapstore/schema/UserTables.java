@@ -1,5 +1,7 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
@@ -92,7 +94,11 @@ public final class UserTables {
                 all.putAll(found.maps());
             }
         }
-        refusals.throwIfAny();
+        if (!refusals.reasons().isEmpty()) {
+            throw new StartRefusedException("[REFUSED " + ErrorCode.MAP_OUT_OF_SERVICE
+                    + "] A map cannot be opened until its table is corrected:\n  "
+                    + String.join("\n  ", refusals.reasons()));
+        }
         return all;
     }
 

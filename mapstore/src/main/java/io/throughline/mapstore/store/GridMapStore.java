@@ -109,7 +109,7 @@ public final class GridMapStore
     @Override
     public boolean takesSerializedKeys() {
         MapWiring wired = map;
-        return wired != null && wired.table().keyType().isSerialized();
+        return wired != null && wired.table().config().hasSerializedKeys();
     }
 
     @Override

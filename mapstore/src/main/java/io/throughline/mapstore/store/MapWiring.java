@@ -1,5 +1,6 @@
 package io.throughline.mapstore.store;
 
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.partition.Partition;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
@@ -19,6 +20,8 @@ import io.throughline.mapstore.writer.Ownership;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a map's store needs: how its values become rows, and the way from a key to its partition and to the one shard
@@ -27,13 +30,13 @@ import java.util.Objects;
 public final class MapWiring {
 
     private final MemberCore core;
-    private final Table table;
+    private final Supplier<Table> table;
     private final OpenedAttempts attempts;
     private final Evictions evictions;
     private final List<MapFeature> features;
 
     /** Chooses the map's features among those of its member. */
-    public MapWiring(MemberCore core, Table table, List<Feature> available) {
+    public MapWiring(MemberCore core, Supplier<Table> table, List<Feature> available) {
         this.core = core;
         this.table = table;
         this.attempts = OpenedAttempts.of(core.member().hazelcast());
@@ -53,10 +56,13 @@ public final class MapWiring {
                 .map(feature -> feature.newRecordStore(place))
                 .filter(Objects::nonNull)
                 .reduce((one, other) -> {
-                    throw new IllegalStateException("two features want to hold the entries of map " + table.map());
+                    throw new IllegalStateException("two features want to hold the entries of map " + table().map());
                 })
                 .orElseGet(() -> new GridRecordStore(place));
         features.forEach(feature -> feature.prepare(records));
+        if (core.tables().isOutOfService(table().map())) {
+            records.refuseWhile(this::outage);
+        }
         core.queues().attach(records);
         return records;
     }
@@ -66,7 +72,13 @@ public final class MapWiring {
     }
 
     public Table table() {
-        return table;
+        return table.get();
+    }
+
+    /** Returns the answer to every call while the map is out of service, and otherwise null. */
+    private @Nullable HazelcastException outage() {
+        RefusedException outage = table().outage();
+        return outage == null ? null : core.refusals().answer(outage);
     }
 
     /** @throws RefusedException if no row can have this key */
@@ -76,7 +88,7 @@ public final class MapWiring {
 
     /** As {@link #address(Verb, Object)}, for a caller that knows the key's partition. */
     RowAddress address(Verb verb, Object key, int partition) {
-        return RowAddress.of(verb, table, key, partition, lanesOf(partition).shard());
+        return RowAddress.of(verb, table(), key, partition, lanesOf(partition).shard());
     }
 
     /** @throws RefusedException if the row is damaged, or no client could read it */
@@ -132,13 +144,13 @@ public final class MapWiring {
     }
 
     ShardLanes lanesOf(int partition) {
-        return core.lanes().of(table.map(), partition);
+        return core.lanes().of(table().map(), partition);
     }
 
     /** Evicts an entry after a store with an unknown outcome. */
     void evict(Object key) {
         int partition = partitionOf(key).getPartitionId();
         features.forEach(feature -> feature.outcomeUnknown(partition));
-        evictions.evict(table.map(), key, partition);
+        evictions.evict(table().map(), key, partition);
     }
 }

@@ -16,6 +16,7 @@ import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.table.MemberTables;
 import io.throughline.mapstore.writer.Membership;
 import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.Ownership;
@@ -37,6 +38,7 @@ public final class MemberCore {
 
     private final MemberInternals member;
     private final GridConfig config;
+    private final MemberTables tables;
     private final Patches patches;
     private final MeterRegistry meters;
     private final Refusals refusals;
@@ -52,14 +54,15 @@ public final class MemberCore {
     /** @param whenFenced is told the shard's name, possibly more than once, and must not block */
     public MemberCore(
             MemberInternals member,
-            GridConfig config,
+            MemberTables tables,
             Patches patches,
             ShardMap shardMap,
             List<ShardAccess> access,
             MeterRegistry meters,
             Consumer<String> whenFenced) {
         this.member = member;
-        this.config = config;
+        this.config = tables.config();
+        this.tables = tables;
         this.patches = patches;
         this.meters = meters;
         this.refusals = Refusals.provide(member.hazelcast(), meters);
@@ -137,6 +140,10 @@ public final class MemberCore {
 
     public GridConfig config() {
         return config;
+    }
+
+    public MemberTables tables() {
+        return tables;
     }
 
     public Patches patches() {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.table;
 
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.ColumnValue;
@@ -92,6 +93,11 @@ public interface Table {
     /** Returns what an attempt carries to a member for a value that {@link #check} has accepted. */
     default Object inAttempt(Object value) throws InvalidRowException {
         return value;
+    }
+
+    /** Returns the answer to every call while the map is out of service, and null if the table can be used. */
+    default @Nullable RefusedException outage() {
+        return null;
     }
 
     default boolean isReadOnly() {

@@ -50,6 +50,12 @@ public record TableCatalog(String fingerprint, boolean watched) {
                 row.next();
                 return new TableCatalog(row.getString(1), row.getBoolean(2));
             }
+        } catch (SQLException failure) {
+            // A schema that is closed to the members must not stop the feed of the other tables.
+            if ("42501".equals(failure.getSQLState())) {
+                return new TableCatalog("", false);
+            }
+            throw failure;
         }
     }
 }

@@ -52,6 +52,10 @@ final class UserTable implements Table {
 
     @Override
     public boolean has(Trait trait) {
+        return has(config, readOnly, trait);
+    }
+
+    static boolean has(GridMapConfig config, boolean readOnly, Trait trait) {
         return switch (trait) {
             case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> true;
             case ROW_ENDS -> false;

@@ -12,13 +12,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -49,7 +49,7 @@ final class ChangeFeed implements MemberShard.Task {
     private final FeedMeters meters;
     private final Map<String, TableLeases> tables = new LinkedHashMap<>();
     private final List<Sampler> samplers = new ArrayList<>();
-    private final Map<String, TableCatalog> catalogs = new HashMap<>();
+    private final Map<String, TableCatalog> catalogs = new LinkedHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private long lookedNanos;
     private long lookedMillis;
@@ -62,7 +62,7 @@ final class ChangeFeed implements MemberShard.Task {
     ChangeFeed(
             ShardPool pool,
             DataSource primary,
-            Map<Table, List<Integer>> partitionsByTable,
+            Map<Supplier<Table>, List<Integer>> partitionsByTable,
             FeedMember member,
             MeterRegistry registry) {
         this.pool = pool;
@@ -71,8 +71,8 @@ final class ChangeFeed implements MemberShard.Task {
         this.meters = FeedMeters.of(registry, pool.shard(), this::lagSeconds);
         partitionsByTable.forEach((table, partitions) -> {
             TableLeases leases = new TableLeases(table, partitions, member, meters.leasesEnded()::increment);
-            tables.put(table.name(), leases);
-            if (table.config().keepsEntries()) {
+            tables.put(table.get().config().declaredAs(), leases);
+            if (table.get().config().keepsEntries()) {
                 samplers.add(new Sampler(leases, member, meters));
             }
         });
@@ -90,7 +90,7 @@ final class ChangeFeed implements MemberShard.Task {
         thread.start();
     }
 
-    /** Returns the leases of the watched tables, by the tables' names. */
+    /** Returns the leases of the watched tables, by the names or patterns of their maps. */
     Map<String, TableLeases> tables() {
         return Collections.unmodifiableMap(tables);
     }
@@ -145,7 +145,7 @@ final class ChangeFeed implements MemberShard.Task {
         look(reader.connection());
         long heardNanos = System.nanoTime();
         while (reader.isStarted() && System.nanoTime() - heardNanos < LONGEST_SILENCE_NANOS && pause(BETWEEN_POLLS)) {
-            if (System.nanoTime() - lookedNanos > BETWEEN_LOOKS_NANOS) {
+            if (System.nanoTime() - lookedNanos > BETWEEN_LOOKS_NANOS || hasNewTable()) {
                 look(reader.connection());
             } else if (!reader.mayHaveChanges()) {
                 continue;
@@ -165,10 +165,21 @@ final class ChangeFeed implements MemberShard.Task {
         }
     }
 
+    /** A table has no catalog, and so no lease, until its map is in service. */
+    private boolean hasNewTable() {
+        return catalogs.size() < tables.size()
+                && tables.entrySet().stream()
+                        .anyMatch(table -> !catalogs.containsKey(table.getKey())
+                                && table.getValue().table().outage() == null);
+    }
+
     private void look(Connection connection) throws SQLException {
         lookedNanos = System.nanoTime();
         lookedMillis = System.currentTimeMillis();
         for (Map.Entry<String, TableLeases> table : tables.entrySet()) {
+            if (table.getValue().table().outage() != null) {
+                continue;
+            }
             TableCatalog found =
                     TableCatalog.read(connection, table.getValue().table().config());
             if (!found.equals(catalogs.put(table.getKey(), found))) {
@@ -183,8 +194,10 @@ final class ChangeFeed implements MemberShard.Task {
         Map<String, List<ChangeReader.Change>> changes =
                 poll.changes().stream().collect(Collectors.groupingBy(ChangeReader.Change::table));
         List<String> unwatched = new ArrayList<>();
-        tables.forEach((name, leases) -> {
-            boolean watched = Objects.requireNonNull(catalogs.get(name)).watched();
+        catalogs.forEach((map, catalog) -> {
+            TableLeases leases = Objects.requireNonNull(tables.get(map));
+            String name = leases.table().name();
+            boolean watched = catalog.watched();
             if (!watched) {
                 unwatched.add(name);
             }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +44,11 @@ public final class ChangeFeeds implements Feature {
     }
 
     private void watch(MemberShard shard) {
-        Map<Table, List<Integer>> partitions = new LinkedHashMap<>();
+        Map<Supplier<Table>, List<Integer>> partitions = new LinkedHashMap<>();
         for (GridMapConfig map : config.tables()) {
             if (map.isWatched() && map.isOn(shard.name())) {
                 partitions.put(
-                        Table.of(map),
+                        core.tables().follow(map),
                         IntStream.range(0, config.partitions())
                                 .filter(partition ->
                                         routes.shardOf(map.name(), partition).equals(shard.name()))
@@ -71,7 +72,7 @@ public final class ChangeFeeds implements Feature {
 
     private TableLeases leasesOf(Table table, int partition) {
         ChangeFeed feed = Objects.requireNonNull(feeds.get(routes.shardOf(table.map(), partition)));
-        return Objects.requireNonNull(feed.tables().get(table.name()));
+        return Objects.requireNonNull(feed.tables().get(table.config().declaredAs()));
     }
 
     @Override

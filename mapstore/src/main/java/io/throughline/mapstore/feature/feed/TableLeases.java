@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Knows for each partition up to which moment memory has seen all changes of one table.
@@ -43,13 +44,13 @@ final class TableLeases {
         }
     }
 
-    private final Table table;
+    private final Supplier<Table> table;
     private final FeedMember member;
     private final Runnable whenEnded;
     private final Map<Integer, Lease> leases = new LinkedHashMap<>();
 
     /** @param partitions those whose rows are on the feed's shard */
-    TableLeases(Table table, List<Integer> partitions, FeedMember member, Runnable whenEnded) {
+    TableLeases(Supplier<Table> table, List<Integer> partitions, FeedMember member, Runnable whenEnded) {
         this.table = table;
         this.member = member;
         this.whenEnded = whenEnded;
@@ -57,7 +58,7 @@ final class TableLeases {
     }
 
     Table table() {
-        return table;
+        return table.get();
     }
 
     /** Returns the proven time on the clock by which entries expire, or 0 if there is none yet. */
@@ -119,7 +120,7 @@ final class TableLeases {
             lease.running |= begins;
             Map<String, List<Key>> changed = keys.get(lease.partition);
             if (begins || everything || changed != null) {
-                CompletableFuture<?> done = member.forget(table, lease.partition, begins ? null : changed);
+                CompletableFuture<?> done = member.forget(table(), lease.partition, begins ? null : changed);
                 if (lease.running) {
                     lease.drops.add(new Drop(done, proven));
                 }
@@ -147,11 +148,11 @@ final class TableLeases {
     private Map<Integer, Map<String, List<Key>>> byPartition(List<ChangeReader.Change> changes) {
         Map<Integer, Map<String, List<Key>>> keys = new HashMap<>();
         for (ChangeReader.Change change : changes) {
-            table.keyType()
+            table().keyType()
                     .findColumn(Objects.requireNonNull(change.key()))
                     .ifPresent(key -> keys.computeIfAbsent(member.partitionOf(key), partition -> new HashMap<>())
                             .computeIfAbsent(
-                                    Objects.requireNonNullElse(change.map(), table.map()), map -> new ArrayList<>())
+                                    Objects.requireNonNullElse(change.map(), table().map()), map -> new ArrayList<>())
                             .add(key));
         }
         return keys;

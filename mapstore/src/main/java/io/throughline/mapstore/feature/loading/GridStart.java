@@ -2,6 +2,8 @@ package io.throughline.mapstore.feature.loading;
 
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.table.MemberTables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,6 +24,7 @@ final class GridStart {
     private static final long OTHERS_AWAITED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final List<GridMapConfig> maps;
+    private final MemberTables tables;
     private final MapLoads loads;
     private final BooleanSupplier serves;
     private final BooleanSupplier oldest;
@@ -33,6 +36,7 @@ final class GridStart {
      */
     GridStart(
             List<GridMapConfig> maps,
+            MemberTables tables,
             MapLoads loads,
             BooleanSupplier serves,
             BooleanSupplier oldest,
@@ -40,6 +44,7 @@ final class GridStart {
         this.maps = maps.stream()
                 .filter(map -> map.initialLoad() != InitialLoad.NONE)
                 .toList();
+        this.tables = tables;
         this.loads = loads;
         this.serves = serves;
         this.oldest = oldest;
@@ -62,8 +67,22 @@ final class GridStart {
         await(serves, Long.MAX_VALUE);
         if (oldest.getAsBoolean()) {
             await(complete, OTHERS_AWAITED_NANOS);
-            maps.forEach(map -> loads.loadAtStart(map.name(), map.initialLoad()));
+            List<GridMapConfig> waiting = new ArrayList<>(maps);
+            await(
+                    () -> {
+                        waiting.removeIf(this::loadIfInService);
+                        return waiting.isEmpty();
+                    },
+                    Long.MAX_VALUE);
         }
+    }
+
+    private boolean loadIfInService(GridMapConfig map) {
+        if (tables.isOutOfService(map.name())) {
+            return false;
+        }
+        loads.loadAtStart(map.name(), map.initialLoad());
+        return true;
     }
 
     private void await(BooleanSupplier condition, long patienceNanos) {

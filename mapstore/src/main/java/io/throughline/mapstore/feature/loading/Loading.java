@@ -7,7 +7,6 @@ import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
-import io.throughline.mapstore.table.Table;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -27,7 +26,7 @@ public final class Loading implements Feature, MapFeature {
         this.entriesStay = entriesStay;
         this.loads = new MapLoads(
                 core.member(),
-                map -> Table.of(core.config().map(map).orElseThrow()),
+                map -> core.tables().of(core.config().map(map).orElseThrow()),
                 core.shards().stream().map(MemberShard::pool).toList(),
                 core.config().read().timeout(),
                 SpareMemory.of(core.member(), evictsSoon));
@@ -35,7 +34,13 @@ public final class Loading implements Feature, MapFeature {
 
     @Override
     public void start() {
-        new GridStart(core.config().maps(), loads, core::serves, core.membership()::isMaster, this::isGridComplete)
+        new GridStart(
+                        core.config().maps(),
+                        core.tables(),
+                        loads,
+                        core::serves,
+                        core.membership()::isMaster,
+                        this::isGridComplete)
                 .watch(core.patches().hasRecordStores());
     }
 

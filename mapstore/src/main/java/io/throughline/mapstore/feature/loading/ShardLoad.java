@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.loading;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.InitialLoad;
+import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
@@ -12,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,9 @@ final class ShardLoad implements Runnable {
 
     /** One query reads 2 MB. */
     private static final int PAGES_EACH = 250;
+
+    /** Members put a map back in service at different moments. The loads of the shard's other maps wait behind this one. */
+    private static final long OUTAGE_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final ShardPool pool;
     private final Table table;
@@ -144,7 +149,14 @@ final class ShardLoad implements Runnable {
                     log.warn("{} of {}: the load waits: {}", map(), pool.shard(), failure.toString());
                 }
                 remark = String.valueOf(failure.getMessage());
-                if (System.nanoTime() - begin > patience.toNanos()) {
+                long waited = System.nanoTime() - begin;
+                Optional<CodedMessage> outage = CodedMessage.of(failure)
+                        .filter(coded -> coded.code().equals(ErrorCode.MAP_OUT_OF_SERVICE.name()));
+                if (outage.isPresent() && waited > Math.min(OUTAGE_PATIENCE_NANOS, patience.toNanos())) {
+                    throw new RefusedException(
+                            ErrorCode.MAP_OUT_OF_SERVICE, outage.get().story(), failure);
+                }
+                if (waited > patience.toNanos()) {
                     throw new RefusedException(
                             ErrorCode.SHARD_UNAVAILABLE,
                             "load of map '" + map() + "' (" + pool.shard() + "): no answer for " + patience.toMillis()

@@ -22,6 +22,7 @@ import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
+import io.throughline.mapstore.table.MemberTables;
 import io.throughline.mapstore.table.Table;
 import java.util.Set;
 import java.util.UUID;
@@ -58,6 +59,7 @@ public final class StoredCalls implements Feature {
     private final NodeEngineImpl engine;
     private final MapServiceContext context;
     private final GridConfig config;
+    private final MemberTables memberTables;
     private final Scanners scanners;
     private final HeapLimits limits;
     private final AnswerBudget budget;
@@ -75,6 +77,7 @@ public final class StoredCalls implements Feature {
         this.engine = core.member().engine();
         this.context = engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
         this.config = core.config();
+        this.memberTables = core.tables();
         this.scanners = new Scanners(
                 config,
                 core.routes(),
@@ -105,10 +108,12 @@ public final class StoredCalls implements Feature {
         });
     }
 
+    private Table tableOf(GridMapConfig map) {
+        return map.hasUserTable() ? memberTables.of(map) : tables.get(map, Table::of);
+    }
+
     private boolean isWritable(String name) {
-        return config.map(name)
-                .filter(map -> !tables.get(map, Table::of).isReadOnly())
-                .isPresent();
+        return config.map(name).filter(map -> !tableOf(map).isReadOnly()).isPresent();
     }
 
     /** Returns whether a call is left to Hazelcast, which sees memory only. */
@@ -117,7 +122,7 @@ public final class StoredCalls implements Feature {
         if (map == null) {
             return true;
         }
-        if (map.wholeMapCalls() != WholeMapCalls.MEMORY) {
+        if (map.wholeMapCalls() != WholeMapCalls.MEMORY || memberTables.isOutOfService(name)) {
             return false;
         }
         if (mentioned.size() >= MOST_MENTIONED) {
@@ -138,7 +143,7 @@ public final class StoredCalls implements Feature {
         try {
             GridMapConfig map = config.map(name).orElseThrow();
             check(map);
-            StoredRows rows = new StoredRows(tables.get(map, Table::of), scanners, context, limits.query());
+            StoredRows rows = new StoredRows(tableOf(map), scanners, context, limits.query());
             return rows.asMember(() -> call.apply(rows));
         } catch (ThroughlineException failure) {
             throw answer.apply(failure);
@@ -146,6 +151,18 @@ public final class StoredCalls implements Feature {
     }
 
     private void check(GridMapConfig map) {
+        RefusedException outage = tableOf(map).outage();
+        if (outage != null) {
+            throw outage;
+        }
+        if (map.wholeMapCalls() == WholeMapCalls.MEMORY) {
+            // The call came here only to be refused. A clear that was meant for memory must not delete every row.
+            throw new RefusedException(
+                    ErrorCode.MAP_OUT_OF_SERVICE,
+                    "map '" + map.name()
+                            + "' was out of service when this call arrived, and is back now. Repeat the call.",
+                    null);
+        }
         if (map.wholeMapCalls() == WholeMapCalls.REFUSE) {
             throw new RefusedException(
                     ErrorCode.WHOLE_MAP_REFUSED,

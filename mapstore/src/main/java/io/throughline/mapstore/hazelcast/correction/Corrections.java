@@ -50,6 +50,11 @@ final class Corrections {
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
         Route route = RowDecides.around(
                 InterceptorRoute.after(GridRecordStore.of(state).route(routeOf(state), state), state), state);
+        // The route is chosen first, because that makes a refused commit release its lock.
+        Step<?> refusal = ServiceCheck.refusal(hazelcasts, state);
+        if (refusal != null) {
+            return refusal;
+        }
         Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
         // An operation without steps of its own, such as evict, never reaches the store.
         return hazelcasts == UtilSteps.DIRECT_RUN_STEP ? first : InputCheck.before(first, state);

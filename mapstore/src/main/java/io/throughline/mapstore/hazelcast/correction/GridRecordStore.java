@@ -35,6 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private @Nullable OperationQueue queue;
     private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
+    private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
 
     public GridRecordStore(MapPartition place) {
@@ -117,6 +119,40 @@ public class GridRecordStore extends DefaultRecordStore {
 
     private OperationQueue queue() {
         return Objects.requireNonNull(queue, "OperationQueues attaches a record store before it is used");
+    }
+
+    /** Refuses the calls of applications for as long as the supplier gives an error. Backups and migrations go on. */
+    public void refuseWhile(Supplier<@Nullable RuntimeException> error) {
+        outage = error;
+    }
+
+    @Nullable
+    RuntimeException outage() {
+        return outage.get();
+    }
+
+    /** Throws if the map is out of service. {@link ServiceCheck} does that for the operations that wait in the queue. */
+    public void checkInService() {
+        RuntimeException refusal = outage();
+        if (refusal != null) {
+            throw refusal;
+        }
+    }
+
+    /** A read-only entry processor comes here without waiting in the queue. */
+    @Override
+    public @Nullable Object get(Data key, boolean backup, Address caller, boolean touch) {
+        if (!backup) {
+            checkInService();
+        }
+        return super.get(key, backup, caller, touch);
+    }
+
+    /** A query of memory comes here. */
+    @Override
+    public void forEachAfterLoad(BiConsumer<Data, Record> consumer, boolean backup) {
+        checkInService();
+        super.forEachAfterLoad(consumer, backup);
     }
 
     public void addReadListener(ReadListener listener) {
@@ -343,6 +379,7 @@ public class GridRecordStore extends DefaultRecordStore {
     /** {@code IMap.loadAll(boolean)} comes here, on the owner of the partition of the map's name. */
     @Override
     public void loadAll(boolean replaceExistingValues) {
+        checkInService();
         Objects.requireNonNull(wholeMaps).load(name, replaceExistingValues);
     }
 
@@ -355,6 +392,7 @@ public class GridRecordStore extends DefaultRecordStore {
     /** {@code IMap.loadAll(Set, boolean)} comes here, on the owner of the keys. */
     @Override
     public void loadAllFromStore(List<Data> keys, boolean replaceExistingValues) {
+        checkInService();
         List<Data> absent = new ArrayList<>();
         for (Data key : keys) {
             boolean there = getRecordOrNull(key, false) != null;

@@ -14,6 +14,7 @@ import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.operationservice.BlockingOperation;
 import com.hazelcast.spi.impl.operationservice.CallStatus;
 import com.hazelcast.spi.impl.operationservice.WaitNotifyKey;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,9 @@ public final class HitOperation extends ReadonlyKeyBasedMapOperation implements 
     protected void innerBeforeRun() throws Exception {
         super.innerBeforeRun();
         recordStore.checkIfLoaded();
+        if (recordStore instanceof GridRecordStore records) {
+            records.checkInService();
+        }
     }
 
     @Override

@@ -52,7 +52,7 @@ class ChangeReaderTest {
         assertThat(SchemaMigration.dryRun(config, owner))
                 .contains("CREATE OR REPLACE TRIGGER", grants)
                 .doesNotContain("${");
-        assertThatThrownBy(() -> SchemaMigration.migrate(config)).hasMessageContainingAll("maps.items", grants);
+        assertThatThrownBy(() -> SchemaMigration.migrate(config, owner)).hasMessageContainingAll("maps.items", grants);
         assertThat(shop.query(TRIGGERS)).isEmpty();
         shop.execute(grants);
         SchemaMigration.migrate(config);
