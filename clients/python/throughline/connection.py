@@ -1,8 +1,7 @@
 """One connection to a server of a shard, with a bound to its silence."""
 
 import time
-from contextlib import suppress
-from typing import Any, Dict, Generator, List, Optional, Sequence, TypeVar
+from typing import Any, Dict, Generator, List, Optional, Sequence, Tuple, TypeVar
 
 import psycopg
 from psycopg import sql
@@ -12,7 +11,7 @@ from psycopg.rows import TupleRow
 from throughline import statements
 from throughline.pooler import refuse_unless_session
 from throughline.search import Search
-from throughline.server import Server
+from throughline.server import ReadOnlyHost, Server, StandbyHost, only_primary
 from throughline.settings import Host
 from throughline.silence import SocketTimeout, bounded
 
@@ -39,8 +38,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     def connect(cls, conninfo: str = "", *, server: Server, **parameters: Any) -> "ShardConnection":  # type: ignore[override]
         """It is asked first whose shard it is and what time it has."""
         try:
-            search = Search(server.hosts, lambda host: cls._open(server, host, parameters))
-            host, connection = search.run(server.likely)
+            host, connection = cls._find(server, parameters)
             server.likely = host
             connection.opened = time.monotonic()
             connection.add_notice_handler(connection._noticed)
@@ -52,21 +50,38 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         return connection
 
     @classmethod
-    def _open(cls, server: Server, host: Host, parameters: Dict[str, Any]) -> "ShardConnection":
-        """Connects to the first address of this host that has the wanted role. One name may stand for several servers."""
-        *others, last = (make_conninfo("", **each) for each in conninfo_attempts(conninfo_to_dict(server.conninfo(host))))
-        for conninfo in others:
-            with suppress(psycopg.Error):
-                return cls._open_address(server, host, conninfo, parameters)
-        return cls._open_address(server, host, last, parameters)
+    def _find(cls, server: Server, parameters: Dict[str, Any]) -> Tuple[Host, "ShardConnection"]:
+        search = Search(server.hosts, lambda host: cls._open(server, host, parameters))
+        try:
+            return search.run(server.likely)
+        except psycopg.OperationalError:
+            only = only_primary(search.failures)
+            if only is None:
+                raise
+        return only, cls._open(server, only, parameters, read_only=True)
 
     @classmethod
-    def _open_address(cls, server: Server, host: Host, conninfo: str, parameters: Dict[str, Any]) -> "ShardConnection":
+    def _open(cls, server: Server, host: Host, parameters: Dict[str, Any], read_only: bool = False) -> "ShardConnection":
+        """Connects to the first address of this host that has the wanted role. One name may stand for several servers."""
+        failures: List[psycopg.Error] = []
+        for attempt in conninfo_attempts(conninfo_to_dict(server.conninfo(host))):
+            try:
+                return cls._open_address(server, host, make_conninfo("", **attempt), parameters, read_only)
+            except psycopg.Error as failure:
+                failures.append(failure)
+        # An address that does not answer is usually the same server's in the other IP version, so a role says more.
+        roles = [failure for role in (ReadOnlyHost, StandbyHost) for failure in failures if isinstance(failure, role)]
+        raise roles[0] if roles else failures[-1]
+
+    @classmethod
+    def _open_address(
+        cls, server: Server, host: Host, conninfo: str, parameters: Dict[str, Any], read_only: bool
+    ) -> "ShardConnection":
         connection = super().connect(conninfo, autocommit=True, prepare_threshold=None, **parameters)
         connection.server = server
         try:
-            server.check_role(connection.execute(statements.ROLE).fetchone())
-            server.check_timeline((host.name, host.port), connection._timeline)
+            server.check_role(connection.execute(statements.ROLE).fetchone(), read_only)
+            server.check_timeline((host.name, host.port), connection._timeline, read_only)
         except psycopg.Error:
             connection.close()
             raise

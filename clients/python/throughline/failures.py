@@ -98,6 +98,14 @@ class Patience:
     def is_over(self) -> bool:
         return time.monotonic() >= self._until
 
+    def meet_read_only(self, seconds: float, may_be_stored: bool) -> None:
+        """Raises the write's error if the primary has been read-only for too long to be in a planned switchover."""
+        what = "the shard's primary is read-only (default_transaction_read_only)"
+        if seconds >= self._seconds:
+            way_out = "Switch that setting off. If a provider has set it, the server's disk is probably full."
+            raise self._failed(may_be_stored, "SHARD_UNAVAILABLE", what, way_out)
+        self.note(psycopg.errors.ReadOnlySqlTransaction(what))
+
     def timed_out(self, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
         last = f"; the last failure: {_first_line(self._last)}" if self._last else ""
         return self._failed(

@@ -53,6 +53,11 @@ class Search(Generic[C]):
             finally:
                 self._ended = True
 
+    @property
+    def failures(self) -> dict[Host, Exception]:
+        with self._changed:
+            return dict(self._failures)
+
     def _answers(self) -> str:
         return "; ".join(f"{host}: {' '.join(str(self._failures[host]).split())}" for host in self._hosts)
 

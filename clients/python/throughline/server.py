@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Sequence
-from typing import Any
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, TypeVar
 
 import psycopg
 from psycopg.conninfo import make_conninfo
@@ -12,9 +12,25 @@ from psycopg.conninfo import make_conninfo
 from throughline.clock import ShardClock
 from throughline.settings import Host, Settings
 
+K = TypeVar("K")
+
 
 class WrongShard(psycopg.OperationalError):
     """Nothing that trying again would cure."""
+
+
+class StandbyHost(psycopg.OperationalError):
+    """The server is in recovery."""
+
+
+class ReadOnlyHost(psycopg.OperationalError):
+    """The server is not in recovery, and takes no writes."""
+
+
+def only_primary(answers: Mapping[K, Exception]) -> K | None:
+    """Returns the read-only server if all others are standbys. One that gave any other answer, or none, may have taken over."""
+    others = [server for server, answer in answers.items() if not isinstance(answer, StandbyHost)]
+    return others[0] if len(others) == 1 and isinstance(answers[others[0]], ReadOnlyHost) else None
 
 
 class Server:
@@ -42,18 +58,22 @@ class Server:
     def conninfo(self, host: Host) -> str:
         return conninfo(self._settings, host)
 
-    def check_role(self, row: tuple[Any, ...] | None) -> None:
+    def check_role(self, row: tuple[Any, ...] | None, may_be_read_only: bool = False) -> None:
         """Takes the answer to statements.ROLE."""
         is_standby, is_read_only = row or (False, True)
         if self._session == "standby" and not is_standby:
             raise psycopg.OperationalError("is no standby")
-        if self._session == "read-write" and is_read_only:
-            raise psycopg.OperationalError("is a standby or read-only")
+        if self._session == "read-write" and is_standby:
+            raise StandbyHost("is a standby or read-only")
+        if self._session == "read-write" and is_read_only and not may_be_read_only:
+            raise ReadOnlyHost(
+                "is read-only (default_transaction_read_only), and serves reads only while all other hosts answer as standbys"
+            )
 
-    def check_timeline(self, address: tuple[str, int], read: Callable[[], int]) -> None:
+    def check_timeline(self, address: tuple[str, int], read: Callable[[], int], read_only: bool = False) -> None:
         """Each promotion begins a higher timeline, so another server that takes writes on a lower one was replaced.
 
-        The same configured host may go back to a lower timeline, as after a restore in place or under its name.
+        The same configured host may go back to a lower timeline if it takes writes, as after a restore in place or under its name.
         0 stands for an unknown timeline.
         """
         if self._session != "read-write":
@@ -61,7 +81,7 @@ class Server:
         found = read()
         with self._lock:
             newest, timeline = self._newest
-            if 0 < found < timeline and address != newest:
+            if 0 < found < timeline and (read_only or address != newest):
                 raise psycopg.OperationalError(
                     f"is a former primary: it is on timeline {found}, and {Host(*newest)} was on {timeline}."
                     " Stop it, or restart this process if the shard was restored or rebuilt there"

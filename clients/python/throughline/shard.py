@@ -16,6 +16,7 @@ from throughline.failures import FailureKind, Patience, RowLocked
 from throughline.interceptor_marks import InterceptorMarks
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation
+from throughline.read_only import ReadOnlyWatch
 from throughline.reads import Read, WaitingReads
 from throughline.rows import Column, Key
 from throughline.sending import Sending
@@ -55,6 +56,7 @@ class DirectShard:
         enforced = settings.refuse_degraded or settings.durability is not Durability.STANDBYS
         self._guard = CommitGuard(settings.durability, enforced)
         self._primary = Server(settings, shard, settings.shards[shard], "read-write", settings.socket_timeout)
+        self._read_only = ReadOnlyWatch(self._primary)
         self._marks = InterceptorMarks()
         self._pool = ConnectionPool(
             connection_class=ShardConnection,
@@ -100,15 +102,28 @@ class DirectShard:
             if connection is None:
                 continue
             try:
-                if not sending.begin():
-                    return DirectOutcome(False)
-                outcome = self._send(connection, write, copies, patience)
+                outcome = None
+                if self._takes_writes(connection, copies, patience):
+                    if not sending.begin():
+                        return DirectOutcome(False)
+                    outcome = self._send(connection, write, copies, patience)
             finally:
                 self._pool.putconn(connection)
             if outcome is not None:
                 return outcome
             backoff.pause()
         raise patience.timed_out(copies.may_arrive)
+
+    def _takes_writes(self, connection: ShardConnection, copies: Copies, patience: Patience) -> bool:
+        try:
+            seconds = self._read_only.check(connection)
+        except psycopg.Error as failure:
+            patience.note(failure)
+            self._after(connection, failure, FailureKind.of(failure))
+            return False
+        if seconds is not None:
+            patience.meet_read_only(seconds, copies.may_arrive)
+        return seconds is None
 
     def waiting_reads(self, map: MapSettings) -> WaitingReads:
         # setdefault is atomic, so threads that race for a map's first read get the same queue.
@@ -151,6 +166,7 @@ class DirectShard:
             if connection is not None:
                 try:
                     columns = self._columns(connection, map, [read.key for read in reads])
+                    self._read_only.check(connection)
                     marked = bool(columns) and self._marks.has(connection, map.name)
                     for read in reads:
                         column = columns.get(read.key)

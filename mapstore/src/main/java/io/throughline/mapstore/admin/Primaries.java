@@ -15,6 +15,6 @@ public final class Primaries {
 
     /** @param sources opens connections to one host, whatever its role, and gives up on a host that does not answer */
     public static Connection connect(ShardConfig shard, Function<HostAndPort, DataSource> sources) throws SQLException {
-        return new ShardPrimary(shard, sources).getConnection();
+        return new ShardPrimary(shard, sources).evenIfReadOnly().getConnection();
     }
 }

@@ -3,6 +3,7 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.shard.ReadOnlyException;
 import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.mapstore.table.Table.Trait;
@@ -79,6 +80,16 @@ final class BatchFailures {
 
     static ThroughlineException notReplicated(Pending pending, Obstacle obstacle) {
         return pending.failure(ErrorCode.NOT_REPLICATED, obstacle.what(), obstacle.wayOut(), null);
+    }
+
+    /** Leaves a write that was not sent waiting for another try, unless the primary has been read-only for too long. */
+    static void notConnected(Pending write, SQLException failure) {
+        if (failure instanceof ReadOnlyException readOnly && readOnly.hasOutlasted(write.timeout())) {
+            write.fail(write.failure(
+                    ErrorCode.SHARD_UNAVAILABLE, ReadOnlyException.WHAT, ReadOnlyException.WAY_OUT, null));
+        } else {
+            write.notStored(failure);
+        }
     }
 
     static ThroughlineException altered(Pending pending) {

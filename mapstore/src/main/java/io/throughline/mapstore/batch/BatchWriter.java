@@ -125,10 +125,10 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     }
 
     private SendResult send(List<PendingWrite> rows) {
-        try (ShardConnection connection = pool.connect()) {
+        try (ShardConnection connection = pool.connectToWrite()) {
             return commit(connection, rows);
         } catch (SQLException notConnected) {
-            rows.forEach(row -> row.notStored(notConnected));
+            rows.forEach(row -> BatchFailures.notConnected(row, notConnected));
             metrics.retried();
             return SendResult.FAILED;
         }

@@ -5,6 +5,7 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.shard.ReadOnlyException;
 import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.Obstacle;
@@ -91,6 +92,10 @@ final class DirectFailures {
         return "23502".equals(failure.getSQLState()) || "23514".equals(failure.getSQLState())
                 ? message.lines().findFirst().orElse("")
                 : message;
+    }
+
+    ThroughlineException readOnly(boolean mayBeStored) {
+        return failed(mayBeStored, ErrorCode.SHARD_UNAVAILABLE, ReadOnlyException.WHAT, ReadOnlyException.WAY_OUT);
     }
 
     ThroughlineException ahead(long millis, boolean mayBeStored) {

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.shard.Backoff;
+import io.throughline.mapstore.shard.ReadOnlyException;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
@@ -49,7 +50,7 @@ final class DirectShard implements AutoCloseable {
                 config.database().name(), config.database().credentials(), config.connections(), "throughline client");
         this.pool = new ShardPool(
                 shard.name(),
-                new VerifiedPrimary(connections.primaryOf(shard), shard.name(), clock, marks),
+                new VerifiedPrimary(connections.primaryOf(shard).evenIfReadOnly(), shard.name(), clock, marks),
                 1,
                 config.fallback().connections(),
                 config.connections().connectTimeout(),
@@ -81,7 +82,7 @@ final class DirectShard implements AutoCloseable {
         DirectFailures failures = new DirectFailures(write.operation(), sending.timeout());
         Backoff backoff = new Backoff();
         while (!sending.late()) {
-            try (ShardConnection connection = pool.connect()) {
+            try (ShardConnection connection = pool.connectToWrite()) {
                 if (!sending.begin()) {
                     return DirectOutcome.CALLED_OFF;
                 }
@@ -91,6 +92,9 @@ final class DirectShard implements AutoCloseable {
                 }
             } catch (SQLException notConnected) {
                 failures.note(notConnected);
+                if (notConnected instanceof ReadOnlyException readOnly && readOnly.hasOutlasted(sending.timeout())) {
+                    throw failures.readOnly(copies.mayArrive());
+                }
                 backoff.pause();
             }
             if (failures.metLock()) {

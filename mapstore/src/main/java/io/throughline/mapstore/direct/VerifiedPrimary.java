@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import javax.sql.DataSource;
 
 /**
  * Connections to a shard's primary, each asked first whose shard it is and what time it has. Hosts swapped in
@@ -20,12 +19,12 @@ final class VerifiedPrimary implements ConnectionSource {
     /** Of our own: nothing that trying again would cure. */
     private static final String WRONG_SHARD = "42TL1";
 
-    private final DataSource primary;
+    private final ConnectionSource primary;
     private final String shard;
     private final ShardClock clock;
     private final InterceptorMarks marks;
 
-    VerifiedPrimary(DataSource primary, String shard, ShardClock clock, InterceptorMarks marks) {
+    VerifiedPrimary(ConnectionSource primary, String shard, ShardClock clock, InterceptorMarks marks) {
         this.primary = primary;
         this.shard = shard;
         this.clock = clock;
@@ -43,6 +42,11 @@ final class VerifiedPrimary implements ConnectionSource {
             connection.close();
             throw e;
         }
+    }
+
+    @Override
+    public boolean hasOneHost() {
+        return primary.hasOneHost();
     }
 
     private void verify(Connection connection) throws SQLException {

@@ -53,7 +53,7 @@ public final class SchemaCheck {
         for (ShardConfig shard : config.shards()) {
             Refusals wrongFormats = new Refusals();
             ShardMap shardMap;
-            try (ShardSessions session = connector(config, Duration.ZERO).open(List.of(shard))) {
+            try (ShardSessions session = connector(config, Duration.ZERO).openToRead(List.of(shard))) {
                 shardMap = agreed(session).shardMap();
                 session.on(shard.name(), "looking at the schema", this::formats)
                         .forEach(reason -> wrongFormats.add(shard.name() + ": " + reason));

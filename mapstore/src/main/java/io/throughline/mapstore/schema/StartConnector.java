@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,11 +50,20 @@ final class StartConnector {
 
     /** @throws io.throughline.mapstore.StartRefusedException naming every shard that isn't reached */
     ShardSessions open(List<ShardConfig> shards) {
+        return open(shards, connections::primaryOf);
+    }
+
+    /** Also accepts a read-only primary. That is enough for a client, but a member could not register as a writer there. */
+    ShardSessions openToRead(List<ShardConfig> shards) {
+        return open(shards, shard -> connections.primaryOf(shard).evenIfReadOnly());
+    }
+
+    private ShardSessions open(List<ShardConfig> shards, Function<ShardConfig, DataSource> primaries) {
         ShardSessions sessions = new ShardSessions();
         Refusals refusals = new Refusals();
         Instant deadline = clock.instant().plus(startTimeout);
         for (ShardConfig shard : shards) {
-            Connection connection = connect(shard, deadline, refusals);
+            Connection connection = connect(shard, primaries.apply(shard), deadline, refusals);
             if (connection != null) {
                 sessions.add(shard.name(), connection);
             }
@@ -66,11 +77,11 @@ final class StartConnector {
         }
     }
 
-    private @Nullable Connection connect(ShardConfig shard, Instant deadline, Refusals refusals) {
+    private @Nullable Connection connect(ShardConfig shard, DataSource primary, Instant deadline, Refusals refusals) {
         Instant nextLine = clock.instant();
         while (true) {
             try {
-                return connections.primaryOf(shard).getConnection();
+                return primary.getConnection();
             } catch (SQLException e) {
                 Instant now = clock.instant();
                 if (Pooler.NO_SESSION.equals(e.getSQLState())) {

@@ -84,7 +84,7 @@ public final class UserTables {
                 .toList();
         Map<String, GridMapConfig> all = new HashMap<>();
         Refusals refusals = new Refusals();
-        try (ShardSessions sessions = SchemaCheck.connector(config, patience).open(shards)) {
+        try (ShardSessions sessions = SchemaCheck.connector(config, patience).openToRead(shards)) {
             for (ShardConfig shard : shards) {
                 Found found = sessions.on(
                         shard.name(),

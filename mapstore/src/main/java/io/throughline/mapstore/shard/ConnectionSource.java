@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 /** A data source that only opens connections. Its role and its timeouts come from throughline.yaml, and a pool cannot change them. */
 public interface ConnectionSource extends DataSource {
 
+    /** Tells whether it is known that there is no other host that could become the primary. */
+    default boolean hasOneHost() {
+        return false;
+    }
+
     @Override
     default Connection getConnection(String user, String password) throws SQLException {
         throw new SQLFeatureNotSupportedException("the role is the one of throughline.yaml");

@@ -7,9 +7,12 @@ import io.throughline.mapstore.config.ShardConfig;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Turns the failures of all hosts of a shard into the one exception that the caller sees. */
 final class NoPrimary {
@@ -22,7 +25,43 @@ final class NoPrimary {
     /** No entry in pg_hba.conf, and too many connections. Passwords and databases are the same on all hosts of a shard. */
     private static final Set<String> OF_ONE_SERVER = Set.of("28000", "53300");
 
+    /** The answer of a host that is in recovery. */
+    static final class StandbyHost extends SQLException {
+        private static final long serialVersionUID = 1L;
+
+        StandbyHost() {
+            super("is a standby or read-only", UNABLE_TO_CONNECT);
+        }
+    }
+
+    /** The answer of a host that is not in recovery, and takes no writes. */
+    static final class ReadOnlyHost extends SQLException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient HostAndPort host;
+
+        ReadOnlyHost(HostAndPort host) {
+            super(
+                    "is read-only (default_transaction_read_only), and serves reads only while all other hosts answer as standbys",
+                    UNABLE_TO_CONNECT);
+            this.host = host;
+        }
+    }
+
     private NoPrimary() {}
+
+    /**
+     * Returns the read-only host of a failed search, if all other hosts have answered as standbys. A host that gave any other answer, or
+     * none, may have taken over.
+     */
+    static Optional<HostAndPort> onlyPrimary(SQLException summary) {
+        List<Throwable> others = Stream.of(summary.getSuppressed())
+                .filter(answer -> !(answer instanceof StandbyHost))
+                .toList();
+        return others.size() == 1 && others.get(0) instanceof ReadOnlyHost only
+                ? Optional.of(only.host)
+                : Optional.empty();
+    }
 
     /** The failure of a host that lets the role in and is not the primary. */
     static SQLException otherRole(String what) {

@@ -34,6 +34,11 @@ public final class ShardConnection implements AutoCloseable {
         return connection;
     }
 
+    /** PostgreSQL reports a change of this setting with its next answer. The pool tests a connection that was idle for half a second. */
+    boolean isReportedReadOnly() {
+        return "on".equals(driver.getParameterStatus("default_transaction_read_only"));
+    }
+
     /**
      * Ends what a failed statement left open: a BEGIN that it brought along outlives it. The connection is discarded
      * where that fails.

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import java.util.Optional;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
@@ -26,6 +27,7 @@ public final class ShardPool implements AutoCloseable {
     private final String shard;
     private final PersistentSource source;
     private final HikariDataSource pool;
+    private final ReadOnlyWatch readOnly;
 
     /**
      * @param primary opens connections to whichever host is primary
@@ -48,6 +50,7 @@ public final class ShardPool implements AutoCloseable {
             String session) {
         this.shard = shard;
         this.source = new PersistentSource(primary);
+        this.readOnly = new ReadOnlyWatch(primary);
         HikariConfig config = new HikariConfig();
         config.setPoolName(freeName(shard, meters));
         config.setDataSource(source);
@@ -80,6 +83,37 @@ public final class ShardPool implements AutoCloseable {
 
     /** @throws SQLException if no connection to a primary is to be had within the pool's patience */
     public ShardConnection connect() throws SQLException {
+        ShardConnection connection = borrow();
+        checkReadOnly(connection);
+        return connection;
+    }
+
+    /**
+     * As {@link #connect}. A write that is never sent to a read-only primary cannot end with an unknown outcome.
+     *
+     * @throws ReadOnlyException if the primary is known to take no writes
+     */
+    public ShardConnection connectToWrite() throws SQLException {
+        ShardConnection connection = borrow();
+        Optional<Duration> age = checkReadOnly(connection);
+        if (age.isPresent()) {
+            connection.close();
+            throw new ReadOnlyException(age.get());
+        }
+        return connection;
+    }
+
+    private Optional<Duration> checkReadOnly(ShardConnection connection) throws SQLException {
+        try {
+            return readOnly.check(connection);
+        } catch (SQLException | RuntimeException | Error e) {
+            connection.discard();
+            connection.close();
+            throw e;
+        }
+    }
+
+    private ShardConnection borrow() throws SQLException {
         try {
             return new ShardConnection(pool.getConnection(), this);
         } catch (SQLTransientConnectionException timeout) {

@@ -40,4 +40,37 @@ public final class ShardPrimary implements ConnectionSource {
     public Connection getConnection() throws SQLException {
         return new PrimarySearch(shard, sources, newest).run();
     }
+
+    /**
+     * Returns a source that also accepts a read-only primary, unless another host may have taken over. That can happen later too, so
+     * whoever keeps its connections needs a {@link ShardPool}.
+     */
+    public ConnectionSource evenIfReadOnly() {
+        return new ConnectionSource() {
+            @Override
+            public Connection getConnection() throws SQLException {
+                try {
+                    return ShardPrimary.this.getConnection();
+                } catch (SQLException failure) {
+                    return connectToOnlyPrimary(NoPrimary.onlyPrimary(failure).orElseThrow(() -> failure));
+                }
+            }
+
+            @Override
+            public boolean hasOneHost() {
+                return shard.hosts().size() == 1;
+            }
+        };
+    }
+
+    private Connection connectToOnlyPrimary(HostAndPort host) throws SQLException {
+        Connection connection = sources.apply(host).getConnection();
+        try {
+            newest.admitOnlyPrimary(host, connection);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw new SQLException(host + ": " + e.getMessage(), e.getSQLState(), e);
+        }
+    }
 }

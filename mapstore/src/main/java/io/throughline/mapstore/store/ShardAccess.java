@@ -20,7 +20,7 @@ public record ShardAccess(ShardConfig config, ShardConnections connections, Shar
         ShardPrimary primary = connections.primaryOf(shard);
         ShardPool pool = new ShardPool(
                 shard.name(),
-                primary,
+                primary.evenIfReadOnly(),
                 limits.poolSize(),
                 limits.poolSize(),
                 limits.connectTimeout(),

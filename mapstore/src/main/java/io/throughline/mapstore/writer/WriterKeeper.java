@@ -105,7 +105,7 @@ public final class WriterKeeper {
     }
 
     private void ask(Question question) throws SQLException {
-        try (ShardConnection connection = pool.connect()) {
+        try (ShardConnection connection = pool.connectToWrite()) {
             try {
                 question.to(connection.jdbc());
             } catch (SQLException e) {

@@ -79,7 +79,7 @@ public final class ShardScanner implements AutoCloseable {
         this.timeout = config.read().timeout();
         this.search = search;
         this.host = search.host();
-        this.sessions = new ScanSessions(search, timeout);
+        this.sessions = new ScanSessions(search.evenIfReadOnly(), timeout);
         this.primary = new ShardPool(
                 shard.name() + " (scans)",
                 sessions,
