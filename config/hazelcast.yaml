@@ -22,8 +22,8 @@ hazelcast:
         enabled: false
       multicast:
         enabled: false
-      # All members, on every member: two that don't know of each other form two clusters without saying so. Addresses, not
-      # names: beside "interfaces", Hazelcast 5.7 leaves out every name that isn't one of this member's own addresses.
+      # All members, on every member: two that don't know of each other form two clusters without saying so. Host names
+      # work too, except on a stock member: beside "interfaces", Hazelcast 5.7 leaves out the names of other machines.
       tcp-ip:
         enabled: true
         connection-timeout-seconds: 2

@@ -76,7 +76,7 @@ public final class MemberCommand implements Callable<Integer> {
             names = "--address",
             paramLabel = "ADDRESS",
             defaultValue = "${env:THROUGHLINE_ADDRESS}",
-            description = "Listen on this address instead of the one in hazelcast.yaml.")
+            description = "Listen on this address or host name instead of the one in hazelcast.yaml.")
     private @Nullable String address;
 
     @Option(

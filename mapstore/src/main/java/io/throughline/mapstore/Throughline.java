@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.mapstore.admin.ShardQueries;
 import io.throughline.mapstore.cluster.JoinRefusal;
+import io.throughline.mapstore.cluster.NamedMembers;
 import io.throughline.mapstore.cluster.OtherGrids;
 import io.throughline.mapstore.cluster.Termination;
 import io.throughline.mapstore.config.GridConfig;
@@ -149,6 +150,7 @@ public final class Throughline implements AutoCloseable {
             nearCached.forEach(map -> HazelcastSettings.addNearCache(hazelcast, map));
             HazelcastSettings.complete(hazelcast, config);
             HazelcastSettings.check(hazelcast, config);
+            NamedMembers.install(hazelcast.getNetworkConfig());
             hazelcast.getUserContext().put(USER_CONTEXT_KEY, this);
             hazelcast.addListenerConfig(new ListenerConfig(new ThroughlineListener()));
             HazelcastInstance member = joinRefusal.explain(() -> PatchedNode.start(hazelcast, config.switchedOff()));

@@ -119,16 +119,18 @@ public final class HazelcastYaml {
     }
 
     private static void apply(MemberSettings settings, NetworkConfig network) {
-        String address = settings.address();
-        if (address != null) {
-            network.getInterfaces().setEnabled(true).setInterfaces(List.of(address));
-        }
         Integer port = settings.port();
         if (port != null) {
             network.setPort(port).setPortAutoIncrement(false);
         }
         if (!settings.members().isEmpty()) {
             network.getJoin().getTcpIpConfig().setEnabled(true).setMembers(settings.members());
+        }
+        String address = settings.address();
+        if (address != null) {
+            String own =
+                    OwnAddress.of(address, network.getJoin().getTcpIpConfig().getMembers());
+            network.getInterfaces().setEnabled(true).setInterfaces(List.of(own));
         }
     }
 }

@@ -4,13 +4,10 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.HostAndPort;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the values of init's options. Each method throws an IllegalArgumentException that says what is wrong. Stateless. */
 public final class OptionValues {
-
-    private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     private OptionValues() {}
 
@@ -33,15 +30,8 @@ public final class OptionValues {
                 .toList();
     }
 
-    /** Beside "interfaces", Hazelcast 5.7 leaves out every name that isn't one of the member's own addresses. */
     public static List<HostAndPort> members(String text) {
         List<HostAndPort> members = hosts(text);
-        members.stream()
-                .filter(member -> !ADDRESS.matcher(member.host()).matches())
-                .findFirst()
-                .ifPresent(name -> {
-                    throw new IllegalArgumentException(name + " is a name; members find each other by IP address only");
-                });
         // Compared as addresses, as IPv6 has many spellings. Twice the same would count as two in every majority.
         List<InetSocketAddress> places = members.stream()
                 .map(member -> new InetSocketAddress(member.host(), member.port()))

@@ -164,4 +164,12 @@ class HazelcastYamlTest {
     private MemberSettings settings() {
         return new MemberSettings(directory, "member", null, null, List.of(), "127.0.0.1", 0, null);
     }
+
+    @Test
+    void a_host_name_becomes_the_address_to_listen_on_unless_the_others_cannot_reach_that() {
+        assertThat(OwnAddress.of("localhost", List.of("localhost:6001", "127.0.0.2:6001")))
+                .isEqualTo("127.0.0.1");
+        assertThatThrownBy(() -> OwnAddress.of("localhost", List.of("localhost:6001", "203.0.113.1:6001")))
+                .hasMessageContaining("which the other members cannot reach");
+    }
 }
