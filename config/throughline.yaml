@@ -44,6 +44,7 @@ shards:
 #   connect-timeout: 2s           # for one host
 #   socket-timeout: 5s            # a connection that is silent for longer is given up
 #   tls: prefer                   # or disable, require, verify-ca, verify-full; the last two need root-certificate: FILE
+#   channel-binding: prefer       # or disable, require; ties the login to the TLS connection
 #   start-timeout: 30s            # how long a starting member waits for a shard that can't be reached
 
 # write:
@@ -95,7 +96,7 @@ shards:
 maps:
   kv:
     value-format: text
-    # schema: kv                  # the map's name, where that can be a schema
+    # schema: kv                  # the map's name in lower case, with _ for punctuation
     # max-value-bytes: 1048576    # a larger value is refused before anything is sent
     # read-from: primary          # where it differs from read.from
     # initial-load: none          # or recent, all: rows that are brought into memory when the grid starts

@@ -148,3 +148,11 @@ def test_the_last_usable_password_stands_in_while_the_file_is_being_replaced(
 
     assert caplog.text.count("The password that was last read stays in use") == 2
     assert "second secret" not in caplog.text + repr(settings)
+
+
+def test_required_channel_binding_refuses_a_server_without_tls(grid: GridUnderTest, tmp_path: Path):
+    file = tmp_path / "throughline.yaml"
+    file.write_text(changed_settings(grid, connections={"channel-binding": "require"}))
+    settings = Settings.read(file)
+    with pytest.raises(psycopg.OperationalError, match="channel binding required"):
+        ShardConnection.connect(server=Server(settings, "shard-1", settings.shards["shard-1"], "read-write", 5))

@@ -1,5 +1,6 @@
 """A throughline.yaml that can't be used is refused, with each fault's line and key."""
 
+import json
 import os
 import re
 from pathlib import Path
@@ -105,7 +106,28 @@ def test_the_servers_certificate_is_verified_as_the_file_says(tmp_path: Path):
     assert "sslmode=prefer" in conninfo(read(tmp_path, GOOD), settings.shards["shard-1"][0])
 
 
+def test_the_systems_authorities_are_those_that_python_trusts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    bundle = tmp_path / "bundle.pem"
+    bundle.touch()
+    monkeypatch.setenv("SSL_CERT_FILE", str(bundle))
+    settings = read(tmp_path, GOOD + "connections: {tls: verify-full, root-certificate: system}\n")
+    assert f"sslrootcert={bundle}" in conninfo(settings, settings.shards["shard-1"][0])
+
+
+@pytest.mark.parametrize("vector", json.loads((Path(__file__).parents[2] / "vectors" / "schemas.json").read_bytes()))
+def test_default_schemas_are_those_of_the_vectors(tmp_path: Path, vector: dict):
+    text = GOOD.partition("  kv:")[0] + "".join(f"  {json.dumps(name)}: {{value-format: text}}\n" for name in vector["maps"])
+    if vector["schemas"] is None:
+        with pytest.raises(throughline.SettingsError, match="schema: is missing|a schema of its own"):
+            read(tmp_path, text)
+    else:
+        assert [map.schema for map in read(tmp_path, text).maps.values()] == vector["schemas"]
+
+
 FAULTS = {
+    "anyone's certificate": (GOOD + "connections: {root-certificate: system}\n", ["which needs tls: verify-full"]),
+    "no channel": (GOOD + "connections: {tls: disable, channel-binding: require}\n", ["is require, which needs TLS"]),
+    "days": (GOOD + "fallback: {overlay: 1d}\n", ["is 1d, which is outside 1s to 3600s"]),
     "no certificate": (GOOD + "connections: {tls: verify-full}\n", ["connections.root-certificate: is missing"]),
     "no such certificate": (GOOD + "connections: {root-certificate: ca.pem}\n", ["ca.pem doesn't exist"]),
     "no block": ("maps:\n  kv: {value-format: text}\n", ["shards: names no shard", "exactly one of password-file"]),

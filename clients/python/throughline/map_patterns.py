@@ -34,8 +34,11 @@ def is_storable(name: str) -> bool:
     return _NAME.fullmatch(name) is not None and len(name.encode()) <= _MAX_NAME_BYTES
 
 
-def default_schema(pattern: str) -> str:
-    return re.sub("[^a-z0-9_]", "_", pattern.replace("*", "any").lower())
+def default_schema(name: str) -> str:
+    """Returns the schema of a map or pattern that names none. It need not be an allowed one."""
+    if "*" not in name and not re.fullmatch("[ -~]+", name):
+        return name
+    return re.sub("[^a-z0-9_]", "_", name.replace("*", "any").lower())
 
 
 def tie(one: str, other: str) -> bool:

@@ -1,6 +1,7 @@
 """throughline.yaml as a client needs it: the same file as the members', who check all of it."""
 
 import re
+import ssl
 from dataclasses import dataclass, replace
 from enum import Enum
 from itertools import combinations
@@ -102,6 +103,7 @@ class Settings:
     start_timeout: float
     tls: str
     root_certificate: str
+    channel_binding: str
     durability: Durability
     refuse_degraded: bool
     max_clock_skew: float
@@ -176,6 +178,7 @@ def _settings(path: Path, root: Section) -> Settings:
         start_timeout=connections.seconds("start-timeout", 30, 1, 3600),
         tls=connections.choice("tls", _TLS, "prefer"),
         root_certificate=_root_certificate(connections, path.parent),
+        channel_binding=connections.choice("channel-binding", ["disable", "prefer", "require"], "prefer"),
         durability=_durability(root),
         refuse_degraded=write.choice("on-degraded", ["refuse", "warn"], "refuse") == "refuse",
         max_clock_skew=attempts.seconds("max-clock-skew", 60, 1, 3600),
@@ -192,6 +195,8 @@ def _settings(path: Path, root: Section) -> Settings:
             f"is {settings.direct_timeout:g}s, which isn't longer than connections.socket-timeout"
             f" ({settings.socket_timeout:g}s): after a silent connection there would be no time to send again",
         )
+    if settings.channel_binding == "require" and settings.tls == "disable":
+        connections.problem("channel-binding", "is require, which needs TLS; remove tls: disable")
     root.ignore("grid", "members", "strict-lease", "migration", "console", "speed-ups")
     root.ignore("allowed-packages")
     connections.ignore("pool-size")
@@ -208,7 +213,13 @@ def _root_certificate(connections: Section, folder: Path) -> str:
         if connections.choice("tls", _TLS, "prefer").startswith("verify"):
             connections.problem("root-certificate", "is missing; tls: verify-… needs what the shards' are signed by")
         return ""
-    file = folder / connections.text("root-certificate")
+    name = connections.text("root-certificate")
+    file = (folder / name).absolute()
+    if name == "system" and not file.is_file():
+        if connections.choice("tls", _TLS, "prefer") != "verify-full":
+            connections.problem("root-certificate", "is system, which needs tls: verify-full")
+        # psycopg's wheels bring their own OpenSSL, which looks for the system's authorities in a folder that does not exist.
+        return ssl.get_default_verify_paths().cafile or name
     if not file.is_file():
         connections.problem("root-certificate", f"{file} doesn't exist")
     return str(file)
@@ -272,6 +283,20 @@ def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards
     return found
 
 
+def _schema(name: str, settings: Section) -> str:
+    schema = settings.text("schema", map_patterns.default_schema(name), _SCHEMA)
+    if not settings.has("schema") and not _SCHEMA.fullmatch(schema):
+        settings.problem("schema", "is missing, and the map's name can't stand in for it")
+    return schema
+
+
+def _refuse_shared_schemas(section: Section, maps: Dict[str, MapSettings]) -> None:
+    owners: Dict[str, str] = {}
+    for name, each in maps.items():
+        if each.user_table is None and owners.setdefault(each.schema, name) != name:
+            section.problem(name, f"has the schema {each.schema} of map {owners[each.schema]}; each map needs a schema of its own")
+
+
 def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, MapSettings]:
     root.ignore("whole-map-calls")
     rows_expire = _rows_expire(root, False)
@@ -289,7 +314,7 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
         maps[name] = MapSettings(
             name=name,
             value_format=ValueFormat(value_format) if value_format in _FORMATS else ValueFormat.TEXT,
-            schema=settings.text("schema", map_patterns.default_schema(name) if is_pattern else name, _SCHEMA),
+            schema=_schema(name, settings),
             max_value_bytes=settings.number("max-value-bytes", _MAX_VALUE_BYTES, 1, 64 << 20),
             read_from=_read_from(settings, "read-from", read_from),
             key_format=_key_format(settings),
@@ -313,6 +338,7 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
         )
     if not maps:
         section.problem("", "names no map")
+    _refuse_shared_schemas(section, maps)
     return maps
 
 

@@ -6,8 +6,8 @@ from typing import Dict, Iterator, List, Optional, Pattern, Sequence, Tuple
 
 import yaml
 
-_DURATION = re.compile(r"([0-9]{1,9})(ms|s|m|h)")
-_SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0}
+_DURATION = re.compile(r"([0-9]{1,9})(ms|s|m|h|d)")
+_SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 
 
 class Section:
@@ -87,7 +87,7 @@ class Section:
             self._problem(
                 node,
                 key,
-                f"is {node.value} where a time with its unit is expected, such as 15s or 250ms; units are ms, s, m and h",
+                f"is {node.value} where a time with its unit is expected, such as 15s or 250ms; units are ms, s, m, h and d",
             )
             return default
         seconds = int(match.group(1)) * _SECONDS[match.group(2)]

@@ -67,7 +67,8 @@ import picocli.CommandLine.Parameters;
             "The grid's schemas go into the database of the URL. A database that exists keeps",
             "its owner, its rights and its tables; one that is missing is created. With",
             "--database the grid lives in that one, and the URL's is only used to log in.",
-            "The URL may have the parameters sslmode and sslrootcert. Its user is the",
+            "The URL may begin with jdbc:, and may have the parameters sslmode,",
+            "sslrootcert, channel_binding and connect_timeout. Its user is the",
             "administrator, whose password is never stored. The password is taken from",
             "--password-file, the URL or PGPASSWORD, in this order, or from a prompt.",
             "",
@@ -113,7 +114,7 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--members",
             paramLabel = "ADDRESS:PORT,...",
-            description = "The addresses on which the members will listen.")
+            description = "The addresses or host names on which the members will listen.")
     private @Nullable String members;
 
     @Option(

@@ -55,6 +55,10 @@ public record PostgresRequest(
             if (url.tls() != null && url.tls() != tls) {
                 return Optional.of("the sslmode " + tls.sslmode());
             }
+            Optional<String> other = url.contradiction(grid.connections());
+            if (other.isPresent()) {
+                return other;
+            }
         }
         for (String table : tables) {
             if (!grid.hasMapOn(table)) {

@@ -9,7 +9,6 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.SessionSettings;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,7 +24,6 @@ import org.postgresql.ds.PGSimpleDataSource;
  */
 public record NodeConnections(GridConfig config, ShardRecords records) {
 
-    private static final int CONNECT_SECONDS = 2;
     private static final long PAUSE_NANOS = 250_000_000L;
 
     public static NodeConnections of(GridConfig config) {
@@ -37,12 +35,13 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
         List<ShardConfig> shards = config.shards().stream()
                 .filter(shard -> shard.hosts().contains(host))
                 .toList();
-        return prepared(source(host, answerSeconds).getConnection(), shards, false);
+        return prepared(source(host, answerSeconds).getConnection(), shards, false, answerSeconds);
     }
 
     /** To whichever host is primary now. */
     public Connection primary(ShardConfig shard, int answerSeconds) throws SQLException {
-        return prepared(Primaries.connect(shard, host -> source(host, answerSeconds)), List.of(shard), true);
+        return prepared(
+                Primaries.connect(shard, host -> source(host, answerSeconds)), List.of(shard), true, answerSeconds);
     }
 
     /** Waits for a primary while a shard has none, as in a failover. */
@@ -63,9 +62,10 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
     }
 
     /** With row_security off, a policy that would hide rows raises an error instead, so no export is short without a word. */
-    private Connection prepared(Connection connection, List<ShardConfig> shards, boolean needsRecord)
+    private Connection prepared(Connection connection, List<ShardConfig> shards, boolean needsRecord, int answerSeconds)
             throws SQLException {
         try (Statement statement = connection.createStatement()) {
+            connection.setNetworkTimeout(Runnable::run, answerSeconds * 1000); // The login may have had longer.
             statement.execute("SET row_security = off; " + SessionSettings.OF_DOCUMENTS);
             for (ShardConfig shard : shards) {
                 records.check(shard.name(), connection, needsRecord);
@@ -80,21 +80,13 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
     private DataSource source(HostAndPort host, int answerSeconds) {
         DatabaseConfig database = config.database();
         ConnectionsConfig limits = config.connections();
-        PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setServerNames(new String[] {host.hostInUrl()});
-        source.setPortNumbers(new int[] {host.port()});
+        PGSimpleDataSource source = Primaries.driver(host, limits);
         source.setDatabaseName(database.name());
         source.setUser(database.credentials().user());
         source.setPassword(database.credentials().password().current());
         source.setApplicationName("throughline grid");
-        source.setConnectTimeout(CONNECT_SECONDS);
-        source.setSocketTimeout(answerSeconds);
+        source.setSocketTimeout(answerSeconds == 0 ? 0 : Math.max(answerSeconds, source.getConnectTimeout()));
         source.setReadOnly(true);
-        source.setSslMode(limits.tls().sslmode());
-        Path rootCertificate = limits.rootCertificate();
-        if (rootCertificate != null) {
-            source.setSslRootCert(rootCertificate.toString());
-        }
         return Poolers.sessionsOnly(source);
     }
 }

@@ -2,6 +2,7 @@ package io.throughline.member.init;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.PasswordFile;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -71,7 +73,9 @@ public record ConfigFolder(Path path) {
         password("throughline");
         password("throughline_owner");
         String connections = tls == null ? "# connections:\n" : "connections:\n  tls: " + tls.sslmode() + "\n";
-        if (rootCertificate != null) {
+        if (PostgresUrl.SYSTEM_ROOTS.equals(rootCertificate)) {
+            connections += "  root-certificate: " + rootCertificate + "\n";
+        } else if (rootCertificate != null) {
             Files.write(path.resolve(ROOT_CERTIFICATE), Files.readAllBytes(rootCertificate));
             giveToOwner(path.resolve(ROOT_CERTIFICATE));
             connections += "  root-certificate: " + ROOT_CERTIFICATE + "\n";
@@ -112,6 +116,18 @@ public record ConfigFolder(Path path) {
                         ? Files.readString(throughlineYaml(), StandardCharsets.ISO_8859_1)
                         : "");
         return stated.find() ? new GridRoles(stated.group(1)) : GridRoles.DEFAULT;
+    }
+
+    /** Adds those that are not null to the throughline.yaml that {@link #writeThroughlineYaml} has just written. */
+    void stateConnections(@Nullable ChannelBinding binding, @Nullable Duration connectTimeout) throws IOException {
+        String keys = (binding == null ? "" : "  channel-binding: " + binding.key() + "\n")
+                + (connectTimeout == null ? "" : "  connect-timeout: " + connectTimeout.toSeconds() + "s\n");
+        if (!keys.isEmpty()) {
+            Files.writeString(
+                    throughlineYaml(),
+                    Files.readString(throughlineYaml())
+                            .replaceFirst("(?m)^(# )?connections:\\n", "connections:\n" + keys));
+        }
     }
 
     private static String template() throws IOException {

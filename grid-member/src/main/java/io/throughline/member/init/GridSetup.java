@@ -2,6 +2,7 @@ package io.throughline.member.init;
 
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.admin.ShardServers;
+import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -57,12 +59,15 @@ public final class GridSetup {
     public void writeConfig(@Nullable String database, @Nullable Durability durability, int members)
             throws IOException {
         Tls tls = tls();
+        ChannelBinding binding = common("channel_binding", PostgresUrl::channelBinding);
+        Duration connectTimeout = common("connect_timeout", PostgresUrl::connectTimeout);
         folder.writeThroughlineYaml(
                 Objects.requireNonNullElse(database == null ? database() : database, "throughline"),
                 members,
                 shards.stream().map(PostgresUrl::hosts).toList(),
                 tls,
                 tls == Tls.VERIFY_CA || tls == Tls.VERIFY_FULL ? rootCertificate(tls) : null);
+        folder.stateConnections(binding, connectTimeout);
         if (durability != null) {
             folder.stateDurability(durability);
         }
@@ -82,9 +87,10 @@ public final class GridSetup {
         Path file = Objects.requireNonNullElse(
                 common("sslrootcert", PostgresUrl::rootCertificate),
                 Path.of(System.getProperty("user.home"), ".postgresql", "root.crt")); // libpq's default
-        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+        if (!file.equals(PostgresUrl.SYSTEM_ROOTS) && (!Files.isRegularFile(file) || !Files.isReadable(file))) {
             throw new IllegalArgumentException("sslmode " + tls.sslmode() + " needs the certificate that signed the"
-                    + " server's, but " + file + " can't be read. Name the file in the URL, by sslrootcert=FILE");
+                    + " server's, but " + file + " can't be read. Name the file in the URL, by sslrootcert=FILE"
+                    + ", or add sslrootcert=system if a public authority has signed it");
         }
         return file;
     }

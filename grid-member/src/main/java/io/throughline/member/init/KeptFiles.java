@@ -46,6 +46,7 @@ public record KeptFiles(ConfigFolder folder) {
                 grid.connections().tls().sslmode());
         Path kept = grid.connections().rootCertificate();
         for (PostgresUrl url : urls) {
+            url.contradiction(grid.connections()).ifPresent(found -> refuseOther("the URL", file, "otherwise", found));
             Path given = url.rootCertificate();
             if (given != null && kept != null && Files.mismatch(given, kept) >= 0) {
                 refuseOther("the URL's sslrootcert", file, given, kept);

@@ -1,5 +1,7 @@
 package io.throughline.member.init;
 
+import io.throughline.mapstore.config.ChannelBinding;
+import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.Tls;
@@ -9,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -33,8 +36,17 @@ final class UrlSyntax {
     private static final Pattern HOST = Pattern.compile("(?:\\[(?<six>[^]]+)]|(?<name>[^:\\[\\]]*))(?::(?<port>.*))?");
     private static final Pattern PARAMETER = Pattern.compile("(?<name>[A-Za-z_][\\w-]*)=(?<value>[^=]*)");
 
-    private static final List<String> KNOWN =
-            List.of("sslmode", "sslrootcert", "host", "port", "user", "password", "dbname", "target_session_attrs");
+    private static final List<String> KNOWN = List.of(
+            "sslmode",
+            "sslrootcert",
+            "channel_binding",
+            "connect_timeout",
+            "host",
+            "port",
+            "user",
+            "password",
+            "dbname",
+            "target_session_attrs");
 
     private static final String ENCODE =
             "In a user name or a password, write @ as %40, / as %2F, & as %26 and % as %25";
@@ -45,10 +57,12 @@ final class UrlSyntax {
 
     private UrlSyntax() {}
 
-    static PostgresUrl parse(String text) {
+    static PostgresUrl parse(String typed) {
+        String text = typed.startsWith(JdbcUrl.PREFIX) ? JdbcUrl.forLibpq(typed) : typed;
         if (!text.startsWith("postgresql://") && !text.startsWith("postgres://")) {
-            throw new IllegalArgumentException("the URL must begin with postgresql:// or postgres://, as in"
-                    + " postgresql://admin@db.example.com:5432/shop");
+            throw new IllegalArgumentException(
+                    "the URL must begin with postgresql://, postgres:// or jdbc:postgresql://, as in"
+                            + " postgresql://admin@db.example.com:5432/shop");
         }
         Matcher url = URL.matcher(text.strip());
         if (!url.matches()) {
@@ -117,6 +131,13 @@ final class UrlSyntax {
         String password = values.get("password");
         Path rootCertificate = rootCertificate();
         Tls tls = tls();
+        if (PostgresUrl.SYSTEM_ROOTS.equals(rootCertificate)) {
+            if (tls != null && tls != Tls.VERIFY_FULL) {
+                throw new IllegalArgumentException(
+                        "the URL trusts the system's authorities, which sign anyone's certificate, so it needs sslmode=verify-full");
+            }
+            tls = Tls.VERIFY_FULL;
+        }
         return new PostgresUrl(
                 hosts(),
                 values.get("user"),
@@ -124,7 +145,39 @@ final class UrlSyntax {
                 values.get("dbname"),
                 // libpq checks the server's certificate whenever it has a root certificate. pgjdbc must be told to.
                 rootCertificate != null && tls != Tls.DISABLE && tls != Tls.VERIFY_FULL ? Tls.VERIFY_CA : tls,
-                rootCertificate);
+                rootCertificate,
+                channelBinding(tls),
+                connectTimeout());
+    }
+
+    private @Nullable ChannelBinding channelBinding(@Nullable Tls tls) {
+        String word = values.get("channel_binding");
+        if (word == null) {
+            return null;
+        }
+        if (word.equals("require") && tls == Tls.DISABLE) {
+            throw new IllegalArgumentException(
+                    "the URL requires channel binding, which needs TLS. Remove sslmode=disable");
+        }
+        return Stream.of(ChannelBinding.values())
+                .filter(binding -> binding.key().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the URL's channel binding is none of disable, prefer and require"));
+    }
+
+    private @Nullable Duration connectTimeout() {
+        String text = values.get("connect_timeout");
+        if (text == null) {
+            return null;
+        }
+        int seconds = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+        if (seconds < 1 || seconds > ConnectionsConfig.MAX_CONNECT_SECONDS) {
+            throw new IllegalArgumentException(
+                    "the URL's connect timeout must be 1 to " + ConnectionsConfig.MAX_CONNECT_SECONDS
+                            + " seconds, because members have to give up on a silent host. Change or remove it");
+        }
+        return Duration.ofSeconds(seconds);
     }
 
     private List<HostAndPort> hosts() {
@@ -171,11 +224,6 @@ final class UrlSyntax {
 
     private @Nullable Path rootCertificate() {
         String file = values.get("sslrootcert");
-        if ("system".equals(file)) {
-            throw new IllegalArgumentException(
-                    "sslrootcert=system is not supported. Name the file that holds the"
-                            + " system's certificates: on Debian, sslmode=verify-full&sslrootcert=/etc/ssl/certs/ca-certificates.crt");
-        }
         try {
             return file == null ? null : Path.of(file);
         } catch (InvalidPathException quotesTheText) {

@@ -3,10 +3,12 @@ package io.throughline.member.init;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.Tls;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,7 +66,9 @@ class PostgresUrlTest {
                         new Secret("p/+:ä?#"),
                         "my shop",
                         Tls.VERIFY_FULL,
-                        Path.of("/ca.pem")));
+                        Path.of("/ca.pem"),
+                        null,
+                        null));
     }
 
     @ParameterizedTest
@@ -91,8 +96,16 @@ class PostgresUrlTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            jdbc:postgresql://db/shop?password=secret            | must begin with postgresql://
-            postgresql://me:secret@db?channel_binding=require    | the parameter channel_binding
+            jdbc:mysql://db/shop?password=secret                 | must begin with postgresql://
+            postgresql://me:secret@db?options=x                  | the parameter options
+            postgresql://db?channel_binding=secret               | none of disable, prefer and require
+            postgresql://db?channel_binding=require&sslmode=disable | needs TLS
+            postgresql://db?connect_timeout=0                    | 1 to 60 seconds
+            jdbc:postgresql://db/?connectTimeout=61              | 1 to 60 seconds
+            jdbc:postgresql://db/?password=x&secret              | not name=value
+            jdbc:postgresql://me:1?secret=x@db                   | needs a /
+            jdbc:postgresql://db/?sslfactory=my.Own              | sslfactory is not supported
+            jdbc:postgresql://db/?targetServerType=secondary     | needs the primary
             postgresql://me:x@secret@db                          | write @ as %40
             postgresql://me:12/secret@db                         | / as %2F
             postgresql://me:secret%@db                           | password has a %
@@ -104,7 +117,7 @@ class PostgresUrlTest {
             postgresql://%2Fvar%2Frun/shop                       | Unix socket
             postgresql://a,b,c?port=1,2                          | 2 ports for 3 hosts
             postgresql://db?sslmode=yes                          | sslmode is none of
-            postgresql://db?sslrootcert=system                   | ca-certificates.crt
+            postgresql://db?sslrootcert=system&sslmode=require   | needs sslmode=verify-full
             postgresql://db?target_session_attrs=standby         | needs the primary
             """)
     void what_is_wrong_is_named_and_the_password_is_not(String url, String message) {
@@ -112,6 +125,38 @@ class PostgresUrlTest {
                 .isThrownBy(() -> PostgresUrl.parse(url))
                 .withMessageContaining(message)
                 .satisfies(e -> assertThat(e).hasMessageNotContaining("secret"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            my+shop?user=me@db&password=a+b%2B==                         | my%20shop?user=me%40db&password=a%20b+%3D%3D
+            ?channelBinding=require&connectTimeout=9                     | ?channel_binding=require&connect_timeout=9
+            ?ssl=true&targetServerType=primary                           | ?sslmode=verify-full
+            ?sslmode=REQUIRE&&ssl                                        | ?sslmode=require
+            ?ssl&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory     | ?sslrootcert=system
+            ?ssl=true&sslfactory=org.postgresql.ssl.NonValidatingFactory | ?sslmode=require
+            shop                                                         | shop
+            """)
+    void a_jdbc_url_means_what_it_means_to_pgjdbc(String jdbc, String libpq) {
+        assertThat(PostgresUrl.parse("jdbc:postgresql://db/" + jdbc))
+                .isEqualTo(PostgresUrl.parse("postgresql://db/" + libpq));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sslrootcert=system, sslmode=verify-full&sslrootcert=ca.pem, root-certificate system",
+        "channel_binding=require, channel_binding=prefer, channel-binding require",
+        "sslmode=require&connect_timeout=10, connect_timeout=2, connect-timeout 10s"
+    })
+    void a_parameter_reaches_the_file_and_a_later_url_cannot_contradict_it(
+            String first, String later, String stored, @TempDir Path folder) throws IOException {
+        List<PostgresUrl> urls = List.of(PostgresUrl.parse("postgresql://db?" + first));
+        new GridSetup(folder, urls).writeConfig(null, null, 1);
+        KeptFiles kept = new KeptFiles(new ConfigFolder(folder));
+
+        kept.refuseOtherServers(urls, null);
+        assertThatThrownBy(() -> kept.refuseOtherServers(List.of(PostgresUrl.parse("postgresql://db?" + later)), null))
+                .hasMessageContaining(stored);
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param connectTimeout for one host; whole seconds, as the driver counts in them
  * @param socketTimeout how long a statement may be silent before its connection is given up; whole seconds
  * @param startTimeout how long a starting member waits for a shard that can't be reached
- * @param rootCertificate what the servers' certificates are signed by; given where they are verified
+ * @param rootCertificate what the servers' certificates are signed by; null with {@code verify-full} stands for the system's authorities
  */
 public record ConnectionsConfig(
         int poolSize,
@@ -19,8 +19,34 @@ public record ConnectionsConfig(
         Duration socketTimeout,
         Duration startTimeout,
         Tls tls,
-        @Nullable Path rootCertificate) {
+        @Nullable Path rootCertificate,
+        ChannelBinding channelBinding) {
 
     /** How many scans a member runs on one shard at the same time, one of them only for small maps. Each has a connection outside the pool. */
     public static final int FOR_SCANS = 4;
+
+    /** The value of {@code root-certificate}, and of libpq's {@code sslrootcert}, that stands for the system's authorities. */
+    public static final String SYSTEM_ROOTS = "system";
+
+    public static final int MAX_CONNECT_SECONDS = 60;
+
+    /** Uses channel binding where the server offers it. */
+    public ConnectionsConfig(
+            int poolSize,
+            Duration connectTimeout,
+            Duration socketTimeout,
+            Duration startTimeout,
+            Tls tls,
+            @Nullable Path rootCertificate) {
+        this(poolSize, connectTimeout, socketTimeout, startTimeout, tls, rootCertificate, ChannelBinding.PREFER);
+    }
+
+    public ConnectionsConfig withSocketTimeout(Duration other) {
+        return new ConnectionsConfig(
+                poolSize, connectTimeout, other, startTimeout, tls, rootCertificate, channelBinding);
+    }
+
+    public boolean trustsSystemRoots() {
+        return tls == Tls.VERIFY_FULL && rootCertificate == null;
+    }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,11 @@ final class LimitsReader {
 
     private static final Bounds<Integer> POOL_SIZE =
             new Bounds<>(5, 4, 100, "every member opens this many connections to every shard");
-    private static final Bounds<Duration> CONNECT_TIMEOUT =
-            seconds(2, 1, 60, "a host of a shard that does not answer is given up after this long");
+    private static final Bounds<Duration> CONNECT_TIMEOUT = seconds(
+            2,
+            1,
+            ConnectionsConfig.MAX_CONNECT_SECONDS,
+            "a host of a shard that does not answer is given up after this long");
     private static final Bounds<Duration> SOCKET_TIMEOUT =
             seconds(5, 1, 600, "a dead primary is noticed after this long at the latest");
     private static final Bounds<Duration> START_TIMEOUT =
@@ -96,16 +100,38 @@ final class LimitsReader {
 
     private static ConnectionsConfig connections(Section section, Path folder) {
         Tls tls = section.choice("tls", Tls.PREFER);
-        Path rootCertificate =
-                section.text("root-certificate", FILE).map(folder::resolve).orElse(null);
-        checkCertificate(section, tls, rootCertificate);
+        Path rootCertificate = rootCertificate(section, tls, folder);
         return new ConnectionsConfig(
                 section.number("pool-size", POOL_SIZE),
                 section.wholeSeconds("connect-timeout", CONNECT_TIMEOUT),
                 section.wholeSeconds("socket-timeout", SOCKET_TIMEOUT),
                 section.duration("start-timeout", START_TIMEOUT),
                 tls,
-                rootCertificate);
+                rootCertificate,
+                channelBinding(section, tls));
+    }
+
+    private static ChannelBinding channelBinding(Section section, Tls tls) {
+        ChannelBinding binding = section.choice("channel-binding", ChannelBinding.PREFER);
+        if (binding == ChannelBinding.REQUIRE && tls == Tls.DISABLE) {
+            section.problem("channel-binding", "is require, which needs TLS; remove tls: disable");
+        }
+        return binding;
+    }
+
+    private static @Nullable Path rootCertificate(Section section, Tls tls, Path folder) {
+        String name = section.text("root-certificate", FILE).orElse(null);
+        if (ConnectionsConfig.SYSTEM_ROOTS.equals(name) && !Files.isRegularFile(folder.resolve(name))) {
+            if (tls != Tls.VERIFY_FULL) {
+                section.problem(
+                        "root-certificate",
+                        "is system, which needs tls: verify-full, because a public authority signs anyone's certificate");
+            }
+            return null;
+        }
+        Path file = name == null ? null : folder.resolve(name);
+        checkCertificate(section, tls, file);
+        return file;
     }
 
     private static void checkCertificate(Section section, Tls tls, @Nullable Path rootCertificate) {

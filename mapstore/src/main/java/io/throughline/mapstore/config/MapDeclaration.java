@@ -37,7 +37,7 @@ final class MapDeclaration {
     private static String line(String map, List<GridMapConfig> maps) {
         Predicate<String> taken =
                 schema -> maps.stream().anyMatch(other -> other.schema().equals(schema));
-        boolean namesItsSchema = Forms.SCHEMA.allows(map) && !taken.test(map);
+        boolean namesItsSchema = Forms.SCHEMA.allows(defaultSchema(map)) && !taken.test(defaultSchema(map));
         return Stream.of("value-format: text", namesItsSchema ? "" : "schema: " + freeSchema(map, taken))
                 .filter(setting -> !setting.isEmpty())
                 .collect(joining(", ", quoted(map) + ": {", "}"));
@@ -48,9 +48,13 @@ final class MapDeclaration {
         return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
-    /** Returns the schema of a pattern that names none, such as {@code orders_any} for {@code orders-*}. */
-    static String schemaOfPattern(String pattern) {
-        return plain(pattern.replace("*", "any"));
+    /**
+     * Returns the schema of a map or pattern that names none, such as {@code order_items} for {@code order-items} and {@code orders_any}
+     * for {@code orders-*}. The result need not be allowed. Tables are found by this rule, so clients/vectors/schemas.json holds it fixed.
+     */
+    static String defaultSchema(String name) {
+        // Of a name in another script, only underscores would be left.
+        return MapPattern.isPattern(name) || name.matches("[ -~]+") ? plain(name.replace("*", "any")) : name;
     }
 
     private static String plain(String name) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads {@code maps} and {@code excluded-maps}. */
 final class MapsReader {
@@ -60,7 +59,7 @@ final class MapsReader {
         }
         Map<String, Section> sections = root.named("maps", "map", Forms.MAP_OR_PATTERN, storeUndeclared);
         sections.forEach((name, section) -> {
-            GridMapConfig map = map(name, section, sections.keySet());
+            GridMapConfig map = map(name, section, sections);
             patterns.forEach(earlier -> refuseTie(root, earlier, map));
             (map.sharesTable() ? patterns : byName).add(map);
         });
@@ -106,7 +105,7 @@ final class MapsReader {
         return items.stream().map(Section.Item::text).toList();
     }
 
-    private GridMapConfig map(String name, Section section, Set<String> names) {
+    private GridMapConfig map(String name, Section section, Map<String, Section> sections) {
         if (!section.has("value-format")) {
             section.problem(
                     "value-format",
@@ -114,7 +113,7 @@ final class MapsReader {
         }
         UserTableConfig table = section.has("table") ? new UserTableReader(section, shards).read(name) : null;
         ValueFormat format = table == null ? valueFormat(section) : ValueFormat.JSON;
-        String schema = table == null ? schema(section, name, names) : "throughline";
+        String schema = table == null ? schema(section, name, sections) : "throughline";
         int maxValueBytes = section.number("max-value-bytes", MAX_VALUE_BYTES);
         ReadFrom from = section.choice("read-from", readFrom);
         double refreshAhead = section.share("refresh-ahead", REFRESH_AHEAD);
@@ -122,7 +121,8 @@ final class MapsReader {
         KeyFormat keyFormat = section.choice("key-format", KeyFormat.TEXT);
         WholeMapCalls calls = section.choice("whole-map-calls", wholeMapCalls);
         EntryTtl ttl = section.choice("entry-ttl", entryTtl);
-        OutsideWrites outside = section.choice("outside-writes", OutsideWrites.AFTER_TTL);
+        OutsideWrites outside = section.choice(
+                "outside-writes", section.has("keep-for") ? OutsideWrites.SEEN_AT_ONCE : OutsideWrites.AFTER_TTL);
         Duration keepFor = section.has("keep-for") ? section.duration("keep-for", KEEP_FOR) : Duration.ZERO;
         if (table == null) {
             UserTableReader.refuseKeysIn(section);
@@ -202,16 +202,22 @@ final class MapsReader {
                 .collect(joining(separator));
     }
 
-    private String schema(Section section, String map, Set<String> names) {
+    private String schema(Section section, String map, Map<String, Section> sections) {
         Optional<String> given = section.text("schema", Forms.SCHEMA);
-        String standIn = MapPattern.isPattern(map) ? MapDeclaration.schemaOfPattern(map) : map;
+        String standIn = MapDeclaration.defaultSchema(map);
+        if (!MapPattern.isPattern(map)
+                && !section.has("schema")
+                && !standIn.equals(map)
+                && takesItsName(standIn, sections)) {
+            standIn = map; // The map that is named like the schema keeps it, wherever it stands in the file.
+        }
         if (!section.has("schema") && Forms.MAP_OR_PATTERN.allows(map) && !Forms.SCHEMA.allows(standIn)) {
             section.problem(
                     "schema",
                     "is missing, and the map's name can't stand in for it; expected: " + Forms.SCHEMA.rule()
                             + "; for example schema: "
                             + MapDeclaration.freeSchema(
-                                    map, schema -> names.contains(schema) || mapBySchema.containsKey(schema)));
+                                    map, schema -> sections.containsKey(schema) || mapBySchema.containsKey(schema)));
         }
         String schema = given.orElse(standIn);
         String other = mapBySchema.putIfAbsent(schema, map);
@@ -222,5 +228,10 @@ final class MapsReader {
                             + " already; each map needs a schema of its own");
         }
         return schema;
+    }
+
+    private static boolean takesItsName(String map, Map<String, Section> sections) {
+        Section section = sections.get(map);
+        return section != null && !section.has("schema") && !section.has("table");
     }
 }

@@ -172,7 +172,7 @@ final class Section {
             problem(
                     key,
                     "is " + node.describe() + " where a time with its unit is expected, such as "
-                            + DurationText.format(bounds.fallback()) + " or 250ms; units are ms, s, m and h");
+                            + DurationText.format(bounds.fallback()) + " or 250ms; units are ms, s, m, h and d");
         } else if (!bounds.allow(duration.get())) {
             outside(key, node.describe(), bounds, DurationText::format);
         } else {

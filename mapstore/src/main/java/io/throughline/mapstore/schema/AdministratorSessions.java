@@ -118,14 +118,7 @@ final class AdministratorSessions implements AutoCloseable {
     }
 
     DataSource source(HostAndPort host, String database) {
-        ConnectionsConfig limits = config.connections();
-        ConnectionsConfig patient = new ConnectionsConfig(
-                1,
-                limits.connectTimeout(),
-                SOCKET_TIMEOUT,
-                limits.startTimeout(),
-                limits.tls(),
-                limits.rootCertificate());
+        ConnectionsConfig patient = config.connections().withSocketTimeout(SOCKET_TIMEOUT);
         return new ShardConnections(database, administrator.credentials(), patient, "throughline init").host(host);
     }
 

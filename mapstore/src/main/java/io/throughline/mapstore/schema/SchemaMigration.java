@@ -68,13 +68,7 @@ public final class SchemaMigration {
         this.connections = new ShardConnections(
                 config.database().name(),
                 migration.credentials(),
-                new ConnectionsConfig(
-                        1,
-                        limits.connectTimeout(),
-                        SOCKET_TIMEOUT,
-                        limits.startTimeout(),
-                        config.connections().tls(),
-                        config.connections().rootCertificate()),
+                limits.withSocketTimeout(SOCKET_TIMEOUT),
                 "throughline migration");
     }
 

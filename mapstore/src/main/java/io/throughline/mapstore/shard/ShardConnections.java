@@ -4,8 +4,9 @@ import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -26,40 +27,33 @@ public record ShardConnections(
 
     /** To this one host, be it primary or standby. Opens no connection itself. */
     public DataSource host(HostAndPort host) {
-        return source(host, "any", connections.socketTimeout());
+        return source(host, "any", loginPatience(), connections.socketTimeout());
     }
 
     /** To this host while it is a standby; else it opens none. Whoever reads there has the primary to go to, and doesn't wait for long. */
     public DataSource standbyAt(HostAndPort host) {
-        return source(host, "secondary", STANDBY_PATIENCE);
+        return source(host, "secondary", STANDBY_PATIENCE, STANDBY_PATIENCE);
     }
 
-    private DataSource source(HostAndPort host, String serverType, Duration socketTimeout) {
-        PGSimpleDataSource driver = new PGSimpleDataSource();
-        driver.setServerNames(new String[] {host.hostInUrl()});
-        driver.setPortNumbers(new int[] {host.port()});
+    private DataSource source(HostAndPort host, String serverType, Duration loginPatience, Duration socketTimeout) {
+        PGSimpleDataSource driver = DriverSettings.of(host, connections);
         driver.setTargetServerType(serverType);
         driver.setDatabaseName(database);
         driver.setApplicationName(applicationName);
-        driver.setConnectTimeout((int) connections.connectTimeout().toSeconds());
-        driver.setSslResponseTimeout((int) connections.connectTimeout().toMillis());
-        driver.setSocketTimeout((int) loginPatience(socketTimeout).toSeconds());
+        driver.setSocketTimeout((int) loginPatience.toSeconds());
         driver.setTcpKeepAlive(true);
         driver.setSocketFactory(LingeringSocketFactory.class.getName());
-        driver.setSslMode(connections.tls().sslmode());
-        Path rootCertificate = connections.rootCertificate();
-        if (rootCertificate != null) {
-            driver.setSslRootCert(rootCertificate.toString());
-        }
         return new ShardDataSource(driver, credentials, socketTimeout);
     }
 
     /**
      * The kernel of a frozen server still accepts connections, so only the socket timeout ends a login there. A migration's socket
-     * timeout is made for slow statements, and is far too long for that.
+     * timeout is made for slow statements, and is far too long for that. A server that sleeps while idle wakes up during the login, so
+     * the login gets at least the connect timeout.
      */
-    private Duration loginPatience(Duration socketTimeout) {
+    private Duration loginPatience() {
+        Duration wanted = Collections.max(List.of(connections.socketTimeout(), connections.connectTimeout()));
         Duration longest = connections.connectTimeout().multipliedBy(3);
-        return socketTimeout.compareTo(longest) < 0 ? socketTimeout : longest;
+        return wanted.compareTo(longest) < 0 ? wanted : longest;
     }
 }

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.PatchStatus.Kind;
 import java.io.IOException;
@@ -262,7 +264,7 @@ class GridConfigReaderTest {
         settings.refuses(
                 SHORTEST + "connections: {poolSize: 4}\nfoo: 1\n",
                 "line 9, connections.poolSize: unknown key; did you mean pool-size? known here: tls,"
-                        + " root-certificate, pool-size, connect-timeout, socket-timeout, start-timeout",
+                        + " root-certificate, pool-size, connect-timeout, socket-timeout, start-timeout, channel-binding",
                 "line 10, foo: unknown key; known here: grid, partitions, members, strict-lease, durability, database,"
                         + " migration, shards, connections, write, read, attempts, fallback, undeclared-maps, whole-map-calls, entry-ttl, maps, excluded-maps, console, speed-ups, allowed-packages");
     }
@@ -303,13 +305,13 @@ class GridConfigReaderTest {
                 SHORTEST
                         + "write: {timeout: 15}\nread: {timeout: 2h}\nconnections: {connect-timeout: 1500ms, start-timeout: soon}\n",
                 "line 9, write.timeout: is 15 where a time with its unit is expected, such as 15s or 250ms; units are"
-                        + " ms, s, m and h",
+                        + " ms, s, m, h and d",
                 "line 10, read.timeout: \"2h\" is outside 1s to 600s: what is in flight when a primary is replaced is"
                         + " sent again for this long; the default is 15s",
                 "line 11, connections.connect-timeout: is \"1500ms\" where whole seconds are expected, such as 2s: the"
                         + " PostgreSQL driver counts in them",
                 "line 11, connections.start-timeout: is \"soon\" where a time with its unit is expected, such as 30s or"
-                        + " 250ms; units are ms, s, m and h");
+                        + " 250ms; units are ms, s, m, h and d");
     }
 
     @Test
@@ -434,9 +436,6 @@ class GridConfigReaderTest {
                 "line 4, maps.public.schema: is missing, and the map's name can't stand in for it; expected: 1 to 63"
                         + " lower-case letters, digits and underscores, not starting with a digit or pg_, and not"
                         + " throughline, public or information_schema; for example schema: map_public",
-                "line 5, maps.user-sessions.schema: is missing, and the map's name can't stand in for it; expected: 1 to"
-                        + " 63 lower-case letters, digits and underscores, not starting with a digit or pg_, and not"
-                        + " throughline, public or information_schema; for example schema: user_sessions",
                 "line 6, maps.a.schema: is \"throughline\"; expected: 1 to 63 lower-case letters, digits and"
                         + " underscores, not starting with a digit or pg_, and not throughline, public or"
                         + " information_schema",
@@ -473,7 +472,7 @@ class GridConfigReaderTest {
                 .isEqualTo(
                         "throughline.yaml has no map 'order-lines'; known there: kv. To have it written through, add it"
                                 + " below 'maps:' on every member, with the value-format that it needs, and restart them:"
-                                + " \"order-lines\": {value-format: text, schema: order_lines}");
+                                + " \"order-lines\": {value-format: text}");
         assertThat(config.missing("Kv")).contains("did you mean kv?").endsWith("{value-format: text, schema: map_kv}");
         assertThat(config.missing("orders")).endsWith("\"orders\": {value-format: text}");
         assertThat(config.missing("shop-*"))
@@ -502,5 +501,41 @@ class GridConfigReaderTest {
         settings.refuses(
                 SHORTEST.replace("value-format: text", "schema: kv"),
                 "line 8, maps.kv.value-format: is missing; expected: text, json, binary, any");
+    }
+
+    @Test
+    void default_schemas_are_those_of_the_vectors() throws IOException {
+        for (JsonNode vector : new ObjectMapper()
+                .readTree(Path.of("../clients/vectors/schemas.json").toFile())) {
+            StringBuilder yaml = new StringBuilder(SHORTEST.replaceFirst("(?s)maps:.*", "maps:\n"));
+            vector.get("maps").forEach(name -> yaml.append("  " + name + ": {value-format: text}\n"));
+            if (vector.get("schemas").isNull()) {
+                assertThatThrownBy(() -> settings.read(yaml.toString()), "%s", vector)
+                        .hasMessageContaining(".schema: is ");
+            } else {
+                assertThat(settings.read(yaml.toString()).tables())
+                        .extracting(GridMapConfig::schema)
+                        .containsExactlyInAnyOrderElementsOf(vector.get("schemas")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList());
+            }
+        }
+    }
+
+    @Test
+    void keep_for_takes_days_and_implies_seen_at_once() {
+        assertThat(settings.read(SHORTEST + "    keep-for: 1d\n").maps())
+                .isEqualTo(settings.read(SHORTEST + "    keep-for: 24h\n    outside-writes: seen-at-once\n")
+                        .maps());
+        assertThatThrownBy(() -> settings.read(SHORTEST + "    keep-for: 31d\n"))
+                .hasMessageContaining("outside 1s to 30d");
+    }
+
+    @Test
+    void tls_settings_that_would_protect_nothing_are_refused() {
+        assertThatThrownBy(() -> settings.read(
+                        SHORTEST + "connections: {tls: disable, root-certificate: system, channel-binding: require}"))
+                .hasMessageContainingAll("is system, which needs tls: verify-full", "is require, which needs TLS");
     }
 }

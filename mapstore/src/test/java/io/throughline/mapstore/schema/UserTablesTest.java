@@ -86,7 +86,7 @@ class UserTablesTest {
             table: shop.seen, key-column: id, read-from: standby | Set read-from: primary
             table: shop.seen, key-column: id, initial-load: all  | Remove initial-load
             table: shop.seen, key-column: id, outside-writes: seen-at-once | Remove outside-writes
-            table: shop.good, keep-for: 1h                | needs outside-writes: seen-at-once
+            table: shop.good, keep-for: 1h, outside-writes: after-ttl | needs outside-writes: seen-at-once
             table: shop.good, keep-for: 1h, outside-writes: seen-at-once, read-from: standby | needs read-from: primary
             table: shop.good, keep-for: 1h, outside-writes: seen-at-once, refresh-ahead: 0.8 | makes refresh-ahead needless
             table: shop.readable                          | GRANT INSERT, UPDATE, DELETE ON "shop"."readable" TO throughline;

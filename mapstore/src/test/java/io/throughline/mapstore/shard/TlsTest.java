@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.Node;
+import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
@@ -159,6 +160,25 @@ class TlsTest {
                 .isInstanceOf(SQLException.class)
                 .hasMessageContaining("localhost");
         assertThat(encrypted(config("verify-ca", "server.crt", "localhost"))).isTrue();
+    }
+
+    @Test
+    void the_systems_authorities_do_not_vouch_for_a_self_made_certificate() throws Exception {
+        GridConfig system = config("verify-full", "system", "127.0.0.1");
+        assertThatThrownBy(() -> encrypted(system)).hasMessageContaining("PKIX path");
+    }
+
+    @Test
+    void required_channel_binding_refuses_a_server_without_tls_also_for_a_migration() throws Exception {
+        GridConfig bound = config("prefer, channel-binding: require", "server.crt", "127.0.0.1");
+        assertThat(encrypted(bound)).isTrue();
+        try (HandMadeServer plain = HandMadeServer.start()) {
+            String yaml = Files.readString(bound.file()).replaceFirst("127.0.0.1:\\d+", plain.address());
+            GridConfig unbound = new GridConfigReader().read(Files.writeString(bound.file(), yaml));
+            assertThatThrownBy(() -> encrypted(unbound)).hasMessageContaining("Channel Binding is required");
+            assertThatThrownBy(() -> SchemaMigration.migrate(unbound))
+                    .hasMessageContaining("Channel Binding is required");
+        }
     }
 
     /** Without {@link LingeringSocketFactory} closing waits for the thread that writes, and that for TCP to give up. */
