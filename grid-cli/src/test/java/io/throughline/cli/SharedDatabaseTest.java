@@ -25,9 +25,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -78,7 +81,7 @@ class SharedDatabaseTest {
     }
 
     @Test
-    void the_owners_dump_carries_a_grid_on_a_new_server_and_the_removal_leaves_the_old_schema() throws IOException {
+    void the_owners_dump_carries_a_grid_on_a_new_server_and_the_removal_leaves_the_old_schema() throws Exception {
         create(older, "first");
         prepare(older, "first", false);
         create(older, "shop");
@@ -124,8 +127,26 @@ class SharedDatabaseTest {
 
         // The restored grid has triggers that its configuration does not mention.
         remove(newer, "shop", restored);
-        remove(older, "shop", grid);
+        removeBesideAWriter(grid);
         assertThat(dump("app", "shop", "--schema-only")).isEqualTo(before);
+    }
+
+    /** The writer's trigger needs the feed's tables while the removal waits for the writer's table. */
+    private void removeBesideAWriter(GridDirectory grid) throws Exception {
+        FutureTask<Boolean> removal = new FutureTask<>(() -> {
+            remove(older, "shop", grid);
+            return true;
+        });
+        try (Connection writer = older.connect("shop");
+                Statement statement = writer.createStatement()) {
+            statement.execute("BEGIN; INSERT INTO customers (id) VALUES (1)");
+            new Thread(removal).start();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> older.one("SELECT bool_or(NOT granted) FROM pg_locks")
+                            .equals("t"));
+            statement.execute("UPDATE customers SET name = 'Ada'; COMMIT");
+        }
+        removal.get();
     }
 
     @Test
@@ -242,9 +263,12 @@ class SharedDatabaseTest {
             newer.execute(
                     database,
                     "DROP TABLE throughline.intercepted_map",
+                    "DROP FUNCTION IF EXISTS throughline.refuse_sequence_value",
                     "DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 7");
         }
         Throughline.open(grid.throughlineYaml()).close();
+        assertThat(newer.one("published", "SELECT to_regproc('throughline.refuse_sequence_value') IS NOT NULL"))
+                .isEqualTo("t");
         assertThatThrownBy(() -> Throughline.migrate(grid.throughlineYaml(), null))
                 .hasMessageContaining("intercepted_map");
         giveToSubscriber(findings(grid, "publications").get(0).text());

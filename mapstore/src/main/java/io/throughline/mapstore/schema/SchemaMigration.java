@@ -47,7 +47,7 @@ public final class SchemaMigration {
     private enum Subscribers {
         /** It refuses. */
         UNPREPARED,
-        /** It postpones an upgrade of the grid's own schema, and refuses the rest. A member's checks say whether it can do without. */
+        /** It postpones what an upgrade adds to the grid's own tables, and refuses the rest. A member's checks say whether it can do without. */
         UNPREPARED_AT_START,
         /** It goes on. */
         READY
@@ -190,7 +190,10 @@ public final class SchemaMigration {
                         needs.script());
             } else if (mayPostpone && needs.upgradeOnly()) {
                 postponedShards.add(shard.name());
-                log.warn("{}: the upgrade of the schema is postponed. {}", shard.name(), Publications.advice(needs));
+                log.warn(
+                        "{}: the upgrade of the grid's tables is postponed. {}",
+                        shard.name(),
+                        Publications.advice(needs));
             } else {
                 refusals.add(shard.name() + ": nothing was migrated. " + Publications.advice(needs));
             }
@@ -265,7 +268,9 @@ public final class SchemaMigration {
                 connections.credentials().user(),
                 config.database().credentials().user(),
                 dryRun);
-        if (!postponedShards.contains(shard.name())) {
+        if (postponedShards.contains(shard.name())) {
+            history.migrateGridWithoutTables();
+        } else {
             history.migrateGrid();
         }
         for (GridMapConfig map : config.createdTables()) {
