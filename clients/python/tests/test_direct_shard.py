@@ -220,6 +220,34 @@ def test_a_row_that_breaks_a_deferred_constraint_is_refused(row: Row, grid: Grid
             superuser.execute("DROP FUNCTION kv.too_late CASCADE")
 
 
+@pytest.fixture
+def obeying_trigger(row: Row, grid: GridUnderTest) -> Iterator[None]:
+    """A put of the row sleeps, or raises the state that is its value."""
+    with grid.superuser(SHARD) as superuser:
+        superuser.execute(
+            "CREATE FUNCTION kv.obey() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+            " PERFORM pg_sleep(600) WHERE new.value = 'sleep'; RAISE 'as told' USING ERRCODE = new.value; END $$;"
+            " CREATE CONSTRAINT TRIGGER obey AFTER INSERT ON kv.entries INITIALLY DEFERRED"
+            f" FOR EACH ROW WHEN (new.key = '{row.key}') EXECUTE FUNCTION kv.obey()"
+        )
+        yield
+        superuser.execute("DROP FUNCTION kv.obey CASCADE")
+
+
+@pytest.mark.usefixtures("obeying_trigger")
+def test_a_write_is_refused_whatever_state_its_trigger_raises(row: Row):
+    for state in ("08006", "25006", "40001", "40003", "53100", "55000", "57014", "57P01", "58030", "XX000"):
+        with pytest.raises(throughline.RefusedError, match=f"SQLState {state}: as told"):
+            row.put(state)
+
+
+@pytest.mark.usefixtures("obeying_trigger")
+def test_a_write_that_takes_too_long_is_refused_and_its_error_advises_no_retry(row: Row, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr(row.shard, "_time_limit_millis", 100)
+    with pytest.raises(throughline.RefusedError, match="again will not help"):
+        row.put("sleep")
+
+
 @pytest.mark.parametrize("committed", [False, True])
 def test_what_is_cancelled_may_be_stored_where_its_commit_has_run(row: Row, shards: Shards, committed: bool):
     insert = "INSERT INTO kv.entries (key, partition, value, written_at) VALUES (%(key)s, %(partition)s, 'v', now())"

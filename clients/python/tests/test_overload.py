@@ -14,10 +14,13 @@ from grid_under_test import GridUnderTest
 from shards import Shards
 from test_key_formats import eventually
 
-# Without the session's lock_timeout.
+# It switches lock_timeout off, and outlasts statement_timeout, which fires only once.
 _WAIT_FOR_EVER = """
     CREATE OR REPLACE FUNCTION kv.wait_for_ever() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS $$
     BEGIN
+        PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.key));
+        RETURN NEW;
+    EXCEPTION WHEN query_canceled THEN
         PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.key));
         RETURN NEW;
     END $$;

@@ -34,7 +34,7 @@ PLACEHOLDER = re.compile(r"%\((\w+)\)s")
 def queries_of(settings, columns=()):
     def write(kind, seal):
         """Leaves out BEGIN and the guard, and the three statements that end the transaction."""
-        return statements.write(settings, kind, seal, CommitGuard(Durability.STANDBYS, True), columns)[2:-3]
+        return statements.write(settings, kind, seal, CommitGuard(Durability.STANDBYS, True), columns)[3:-4]
 
     return {
         "seal": write(Kind.PUT, True)[:1],

@@ -141,8 +141,8 @@ class ShardConnection(psycopg.Connection[TupleRow]):
             raise
 
     def leave_if_read_only(self, failure: psycopg.Error) -> None:
-        """It leads to a host that is primary no more."""
-        if failure.sqlstate == _READ_ONLY:
+        """It leads to a host that is primary no more. An error with a context is a trigger's."""
+        if failure.sqlstate == _READ_ONLY and failure.diag.context is None:
             self.close()
 
     def roll_back(self) -> None:

@@ -38,7 +38,9 @@ class FailureKind(Enum):
         """Of a statement, or of several that end with their COMMIT."""
         state = failure.sqlstate
         if state is None or state.startswith(("08", "XX")) or state in _CONNECTION_LOST:
-            return FailureKind.MAYBE_STORED
+            # A trigger can raise these states on a healthy connection, and extensions report bad input as XX000.
+            answered = failure.diag.severity_nonlocalized == "ERROR"
+            return FailureKind.NOT_STORED if answered else FailureKind.MAYBE_STORED
         if failure.diag.severity_nonlocalized in _LAST_WORDS:
             return FailureKind.MAYBE_STORED
         return FailureKind.NOT_STORED if state[:2] in _PASSING_CLASSES else FailureKind.ROW
@@ -53,6 +55,11 @@ class FailureKind(Enum):
         return FailureKind.of(failure) if transaction == TransactionStatus.INERROR else FailureKind.MAYBE_STORED
 
 
+def is_of_read_only_server(failure: psycopg.Error) -> bool:
+    """Tells whether the server takes no writes at all. It says so before any trigger runs."""
+    return failure.sqlstate == "25006" and failure.diag.context is None
+
+
 class RowLocked(Exception):
     """A write has met a locked row, or a read a locked table, and others wait behind it. Nothing of it was stored: it is to be
     run again where it may wait."""
@@ -60,6 +67,9 @@ class RowLocked(Exception):
 
 # Of the time that an operation may take, a locked row is waited for so many times less long, as members do.
 _LOCK_SHARE = 3
+
+# The first errors may be a deadlock or an administrator's cancel.
+_MOST_ERRORS = 3
 
 
 class Patience:
@@ -77,6 +87,7 @@ class Patience:
         self._until = time.monotonic() + seconds
         self._last: Optional[psycopg.Error] = None
         self._locked_since = 0.0
+        self._errors = 0
         self.others_wait = False
         self.met_lock_without_holder = False
         self.met_duplicate = False
@@ -94,6 +105,14 @@ class Patience:
     @property
     def is_locked_for_too_long(self) -> bool:
         return self.locked_for > self._seconds / _LOCK_SHARE
+
+    def keeps_failing(self, failure: psycopg.Error, kind: FailureKind) -> bool:
+        """Counts an error whose SQLSTATE says that it will pass. A trigger can raise any state, so one that stays is a refusal."""
+        waits = isinstance(failure, psycopg.errors.LockNotAvailable) or is_of_read_only_server(failure)
+        if waits or kind is not FailureKind.NOT_STORED:
+            return False
+        self._errors += 1
+        return self._errors >= _MOST_ERRORS
 
     def is_over(self) -> bool:
         return time.monotonic() >= self._until
@@ -122,7 +141,18 @@ class Patience:
             may_be_stored,
             "DATABASE_REFUSED",
             f"PostgreSQL refused it with SQLState {failure.sqlstate}: {_first_line(failure)}",
-            "Correct the row, the table or the role's rights.",
+            "Check the server's disk, memory and log, and the table's triggers."
+            if str(failure.sqlstate).startswith(("53", "58"))
+            else "Correct the row, the table or the role's rights.",
+        )
+
+    def too_slow(self, failure: psycopg.Error, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+        return self._failed(
+            may_be_stored,
+            "DATABASE_REFUSED",
+            f"PostgreSQL needs more time for this row than connections.socket-timeout allows: {_first_line(failure)}",
+            "Sending it again will not help, unless the server was overloaded."
+            " Speed up the trigger, cascade or view, use SQL for this row, or raise the timeouts.",
         )
 
     def locked(self, holders: LockHolders, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:

@@ -52,6 +52,8 @@ class DirectShard:
         self.name = shard
         self._settings = settings
         self._max_skew = round(settings.max_clock_skew * 1000)
+        # The error of a statement that runs into this limit arrives before its connection is given up.
+        self._time_limit_millis = round(settings.socket_timeout * 900)
         # write.on-degraded applies to shards with standbys only: elsewhere the flush is all that keeps a write.
         enforced = settings.refuse_degraded or settings.durability is not Durability.STANDBYS
         self._guard = CommitGuard(settings.durability, enforced)
@@ -180,7 +182,7 @@ class DirectShard:
                     self._after(connection, failure, kind)
                     for read in reads:
                         read.patience.note(failure)
-                    if kind is FailureKind.ROW and len(reads) == 1:
+                    if len(reads) == 1 and (kind is FailureKind.ROW or reads[0].patience.keeps_failing(failure, kind)):
                         raise reads[0].patience.refused_by_database(failure, may_be_stored=False) from failure
                     # The table, as no read waits for a row.
                     locked = isinstance(failure, psycopg.errors.LockNotAvailable)
@@ -265,6 +267,10 @@ class DirectShard:
                 copies.lost()
             elif isinstance(failure, psycopg.errors.LockNotAvailable):
                 self._locked(connection, write, copies, patience)
+            elif isinstance(failure, psycopg.errors.QueryCanceled) and (time.monotonic() - asked) * 1000 >= self._time_limit_millis:
+                raise patience.too_slow(failure, seal) from failure
+            elif patience.keeps_failing(failure, kind):
+                raise patience.refused_by_database(failure, seal) from failure
             return None
         self._primary.clock.correct(reply.now, asked, time.monotonic())
         return self._settled(write, reply, deadline, copies, patience)
@@ -304,7 +310,7 @@ class DirectShard:
         # A remove has no value that an interceptor could change.
         condition = "false" if write.value is None else self._marks.condition(connection)
         queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns, condition)
-        _, before, *_, row, _, _, after = connection.in_one_round_trip(queries, parameters)
+        _, before, *_, row, _, _, _, after = connection.in_one_round_trip(queries, parameters)
         obstacle, intercepted, marked, _ = _row(before)
         taken, not_before, column, attempts, now = _row(row)
         in_force, only_standbys = _row(after)
@@ -325,6 +331,7 @@ class DirectShard:
             "deadline": deadline,
             "id": write.id,
             "ttl": write.ttl_millis,
+            "time_limit": str(self._time_limit_millis),
             "max_skew": self._max_skew,
             "forgotten_from": forgotten_from,
             # The statements on a user's table take arrays, because members send them for whole batches.

@@ -229,13 +229,15 @@ ORDER BY xact_start"""
 def write(
     map: MapSettings, kind: Kind, seal: bool, guard: CommitGuard, columns: Tuple[str, ...] = (), marked: str = "false"
 ) -> List[sql.Composed]:
-    """Brings second what the guard found before, fourth from the end what the row says now, and last what the guard found after.
+    """Brings second what the guard found before, fifth from the end what the row says now, and last what the guard found after.
 
     The columns are those that are written in a user's table. If the condition `marked` holds, only the seal is written.
     """
     rows = _write_user_row(_of_table(map, map.shape), kind, seal, columns) if map.shape else _write_entry(map, kind, seal)
     # Deferred constraints run while the transaction is open: their error in the COMMIT could not be told from one behind it.
-    before, after = ["BEGIN", guard.before(marked)], ["SET CONSTRAINTS ALL IMMEDIATE", "COMMIT", guard.after()]
+    # The time limit is lifted before the COMMIT, whose cancelled wait for the standbys would be reported as a success.
+    before = ["BEGIN", guard.before(marked), "SELECT set_config('statement_timeout', %(time_limit)s, true)"]
+    after = ["SET CONSTRAINTS ALL IMMEDIATE", "SET LOCAL statement_timeout = 0", "COMMIT", guard.after()]
     return [*(_composed(map, query) for query in before), *rows, *(_composed(map, query) for query in after)]
 
 

@@ -10,10 +10,13 @@ import java.sql.Statement;
  */
 public final class HeldKey implements AutoCloseable {
 
-    /** Without the session's lock_timeout. */
+    /** It switches lock_timeout off, and outlasts statement_timeout, which fires only once. */
     private static final String WAIT_FOR_EVER = """
             CREATE OR REPLACE FUNCTION kv.wait_for_ever() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0 AS $$
             BEGIN
+                PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.key));
+                RETURN NEW;
+            EXCEPTION WHEN query_canceled THEN
                 PERFORM pg_advisory_xact_lock_shared(hashtext(NEW.key));
                 RETURN NEW;
             END $$;

@@ -3,12 +3,16 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ReadOnlyException;
 import io.throughline.mapstore.statement.InterceptedRows;
+import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.Obstacle;
+import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.NotAllowedException;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,25 +40,51 @@ final class BatchFailures {
     }
 
     static ThroughlineException refusedByDatabase(Pending pending, SQLException failure) {
-        return RowLocks.isLocked(failure)
-                ? lockedElsewhere(pending, failure)
-                : pending.failure(
-                        ErrorCode.DATABASE_REFUSED,
-                        "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage(),
-                        UNDEFINED_COLUMN.equals(failure.getSQLState())
-                                        && pending.address().table().has(Trait.CHANGING_COLUMNS)
-                                ? "If a column was dropped or renamed, restart the members, which read the table's columns when they start."
-                                : "Correct the row, the table or the role's rights.",
-                        failure);
+        return pending.failure(
+                ErrorCode.DATABASE_REFUSED,
+                "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + failure.getMessage(),
+                UNDEFINED_COLUMN.equals(failure.getSQLState())
+                                && pending.address().table().has(Trait.CHANGING_COLUMNS)
+                        ? "If a column was dropped or renamed, restart the members, which read the table's columns when they start."
+                        : FailureKind.wayOutOfRefusal(failure),
+                failure);
     }
 
-    private static ThroughlineException lockedElsewhere(Pending pending, SQLException failure) {
+    /** If no session has locked anything of its own table, PostgreSQL's error says what the write has waited for. */
+    static ThroughlineException locked(Pending pending, LockHolders holders, SQLException failure, Duration waited) {
+        String story = holders.sessions().isEmpty()
+                ? "its row, or one that a trigger or a foreign key needs, is locked by another transaction (see pg_locks and pg_prepared_xacts): "
+                        + failure.getMessage()
+                : holders.story();
         return pending.failure(
                 ErrorCode.ROW_LOCKED,
-                "a trigger or a foreign key of its table needs what another session has locked: "
-                        + failure.getMessage(),
-                "Commit or roll back there, and try again.",
-                failure);
+                story + "; this write has waited for " + waited.toMillis() + " ms",
+                holders.wayOut(),
+                null);
+    }
+
+    static ThroughlineException tooSlow(Pending pending, SQLException failure) {
+        return pending.failure(
+                ErrorCode.DATABASE_REFUSED, TimeLimit.tooSlow(failure), TimeLimit.MAKE_IT_FASTER, failure);
+    }
+
+    static ThroughlineException behindSlowRows(Pending pending) {
+        return pending.failure(
+                ErrorCode.OVERLOADED,
+                "PostgreSQL is slow for this row, and its " + pending.timeout().toMillis()
+                        + " ms ran out on the lane that takes such rows one at a time" + pending.lastFailureWords(),
+                "Send fewer of these rows at a time, or speed up the trigger, cascade or view.",
+                pending.lastFailure());
+    }
+
+    static ThroughlineException neverAnswered(Pending pending, SQLException failure) {
+        return pending.operation()
+                .unknown(
+                        ErrorCode.WRITE_TIMEOUT,
+                        "it lost its connection each time, although the shard took other commits: "
+                                + failure.getMessage(),
+                        "Read the key to see which. Look for the cause in PostgreSQL's log before you send it again.",
+                        failure);
     }
 
     /** Refused also where this may be a second run: it is run again at the next owner, which says what became of it. */

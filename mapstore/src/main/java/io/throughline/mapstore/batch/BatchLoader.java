@@ -9,8 +9,9 @@ import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.LoadStatement;
+import io.throughline.mapstore.statement.TableLocks;
+import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.writer.NotAllowedException;
 import io.throughline.mapstore.writer.ShardWriter;
 import io.throughline.mapstore.writer.WriterStamp;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers gathered loads with one query for each table, and asks again until it is answered or nobody waits.
@@ -27,15 +29,26 @@ import java.util.stream.Collectors;
  * <p>Nobody knows the size of a row before it is read. So each key gets an equal share of the bytes that a query may return, and of a
  * larger value the query returns only the size. That load goes back to its lane, and is read by a later query when there is room.
  */
-final class BatchLoader implements LaneWork<PendingLoad> {
+final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<PendingLoad> {
 
     private final ShardPool pool;
     private final ShardWriter writer;
     private final ShardMetrics metrics;
     private final Refills refills;
     private final LoadBudget budget;
+    private final SideLanes<PendingLoad> side;
 
-    BatchLoader(ShardPool pool, ShardWriter writer, ShardMetrics metrics, Refills refills, LoadBudget budget) {
+    /** Null on the main lanes, which share an instance. Each side lane has its own. */
+    private @Nullable TimeLimit limitOfSideLane;
+
+    BatchLoader(
+            ShardPool pool,
+            ShardWriter writer,
+            ShardMetrics metrics,
+            Refills refills,
+            LoadBudget budget,
+            SideLanes<PendingLoad> side) {
+        this.side = side;
         this.pool = pool;
         this.writer = writer;
         this.metrics = metrics;
@@ -47,6 +60,26 @@ final class BatchLoader implements LaneWork<PendingLoad> {
     @Override
     public List<PendingLoad> apply(List<PendingLoad> batch) {
         long waitedBefore = knownSizeOf(batch);
+        List<PendingLoad> later = List.of();
+        try {
+            later = loadWithinBudget(side.divert(batch));
+            if (!later.isEmpty()) {
+                later = side.takeSetBack(later);
+            }
+            return later;
+        } finally {
+            budget.addWaiting(knownSizeOf(later) - waitedBefore);
+        }
+    }
+
+    @Override
+    public void sendOnce(List<PendingLoad> loads, TimeLimit limit) {
+        limitOfSideLane = limit;
+        loadWithinBudget(loads);
+    }
+
+    /** Returns those that are still unanswered. */
+    private List<PendingLoad> loadWithinBudget(List<PendingLoad> batch) {
         List<PendingLoad> unknown = new ArrayList<>(batch.size());
         List<PendingLoad> large = new ArrayList<>();
         for (PendingLoad load : batch) {
@@ -58,13 +91,9 @@ final class BatchLoader implements LaneWork<PendingLoad> {
             }
         }
         List<PendingLoad> later = new ArrayList<>();
-        try {
-            load(unknown).forEach(load -> (load.knownSize() == 0 ? later : large).add(load));
-            later.addAll(loadLarge(large));
-            return later;
-        } finally {
-            budget.addWaiting(knownSizeOf(later) - waitedBefore);
-        }
+        load(unknown).forEach(load -> (load.knownSize() == 0 ? later : large).add(load));
+        later.addAll(loadLarge(large));
+        return later;
     }
 
     private static long knownSizeOf(List<PendingLoad> loads) {
@@ -101,7 +130,7 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         Backoff backoff = new Backoff();
         for (List<PendingLoad> loads = stillWanted(batch); !loads.isEmpty(); loads = stillWanted(loads)) {
             SendResult result = send(table, loads);
-            if (result == SendResult.ENDED) {
+            if (result == SendResult.ENDED || result == SendResult.SET_BACK || limitOfSideLane != null) {
                 return loads.stream().filter(PendingLoad::wanted).toList();
             }
             if (result == SendResult.FAILED) {
@@ -136,7 +165,13 @@ final class BatchLoader implements LaneWork<PendingLoad> {
             }
             List<Key> keys = loads.stream().map(PendingLoad::key).toList();
             long asked = System.nanoTime();
-            LoadStatement.Reply reply = refills.read(connection.jdbc(), table, stamp, keys, largestOf(loads));
+            TimeLimit limit = limitOf(table, loads);
+            LoadStatement.Reply reply;
+            try {
+                reply = refills.read(connection.jdbc(), table, stamp, keys, largestOf(loads), limit);
+            } catch (SQLException failure) {
+                return queryFailed(connection, loads, Setback.of(failure, limit, System.nanoTime() - asked));
+            }
             if (!reply.valid(stamp)) {
                 writer.found(reply.writer());
                 loads.forEach(load -> load.notStored(BatchFailures.epochRaised()));
@@ -155,6 +190,14 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         } catch (RuntimeException | Error fault) {
             return failed(connection, loads, BatchFailures.unforeseen(fault));
         }
+    }
+
+    /** A view can compute anything for a key. A map that is written is on a table, where a load only follows an index. */
+    private TimeLimit limitOf(Table table, List<PendingLoad> loads) {
+        if (limitOfSideLane != null) {
+            return limitOfSideLane;
+        }
+        return table.isReadOnly() ? side.limitOnMainLane(loads) : TimeLimit.NONE;
     }
 
     private int largestOf(List<PendingLoad> loads) {
@@ -201,16 +244,24 @@ final class BatchLoader implements LaneWork<PendingLoad> {
         return byOwed.getOrDefault(false, List.of());
     }
 
+    private static SendResult queryFailed(ShardConnection connection, List<PendingLoad> loads, Setback setback) {
+        FailureKind kind = FailureKind.of(setback.failure());
+        if (kind == FailureKind.MAYBE_STORED
+                || setback.kind() == Setback.Kind.LOCKED
+                || (kind == FailureKind.ROW && loads.size() == 1)) {
+            return failed(connection, loads, setback.failure());
+        }
+        connection.rollBack();
+        return setback.applyTo(loads);
+    }
+
     private static SendResult failed(ShardConnection connection, List<PendingLoad> loads, SQLException failure) {
-        FailureKind kind = connection.endFailedRead(failure);
-        if (loads.get(0).table().has(Trait.CONSTRAINTS)
-                ? FailureKind.isOfUserTable(failure, kind)
-                : kind == FailureKind.ROW) {
+        if (connection.endFailedRead(failure) == FailureKind.ROW) {
             loads.forEach(load -> load.fail(BatchFailures.refusedByDatabase(load, failure)));
             return SendResult.ENDED;
         }
         loads.forEach(load -> load.notStored(failure));
         // Of a table that is locked as a whole: those of others must not wait with them.
-        return RowLocks.isLocked(failure) ? SendResult.ENDED : SendResult.FAILED;
+        return TableLocks.LOCKED.equals(failure.getSQLState()) ? SendResult.ENDED : SendResult.FAILED;
     }
 }

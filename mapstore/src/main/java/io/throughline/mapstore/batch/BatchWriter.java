@@ -1,7 +1,5 @@
 package io.throughline.mapstore.batch;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
@@ -11,9 +9,11 @@ import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.BatchReply;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.Guard;
+import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.mapstore.statement.QuickGuard;
 import io.throughline.mapstore.statement.TableLocks;
+import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.statement.WriteStatement;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
@@ -29,20 +29,25 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Commits a batch, and sends it again until it is committed, refused, or nobody waits for it any more. Sending again is
  * safe because a batch is idempotent: it says what its rows are, not how they change; and because nothing of an earlier
- * try is still running ({@link ShardWriter}).
+ * try is still running ({@link ShardWriter}). That is for trouble of the shard. If the rows may be the cause, they go to the
+ * {@link SideLanes}. Each lane has an instance of its own.
  */
-final class BatchWriter implements LaneWork<PendingWrite> {
+final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<PendingWrite> {
 
     private static final Logger log = LoggerFactory.getLogger(BatchWriter.class);
 
-    /** About a second. Nobody else of the shard is written meanwhile. */
-    private static final int TRIES_AT_LOCKS_ELSEWHERE = 5;
+    /**
+     * A write waits for a lock for a third of {@code write.timeout}. Other keys of its partition and map wait with it, because Hazelcast
+     * stores one after the other, and a lock that is held for longer has usually been forgotten.
+     */
+    private static final int LOCK_SHARE = 3;
 
     private final ShardPool pool;
     private final ShardWriter writer;
@@ -51,11 +56,14 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     private final CommitGuard guard;
     private final QuickGuard quickGuard;
     private final Duration maxClockSkew;
-    private final LockedWrites locked;
+    private final SideLanes<PendingWrite> side;
     private final BatchSpans spans;
     private final ActiveConnection active = new ActiveConnection();
-    private int locksElsewhere;
-    private boolean isolatingBlockedRow;
+
+    /** Null on the main lane. */
+    private @Nullable TimeLimit limitOfSideLane;
+
+    private TimeLimit lastLimit = TimeLimit.NONE;
 
     BatchWriter(
             ShardPool pool,
@@ -64,7 +72,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
             ShardMetrics metrics,
             CommitGuard guard,
             Duration maxClockSkew,
-            LockedWrites locked) {
+            SideLanes<PendingWrite> side) {
         this.pool = pool;
         this.writer = writer;
         this.migrationRetries = migrationRetries;
@@ -72,7 +80,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         this.guard = guard;
         this.quickGuard = new QuickGuard(guard);
         this.maxClockSkew = maxClockSkew;
-        this.locked = locked;
+        this.side = side;
         this.spans = new BatchSpans(pool.shard());
     }
 
@@ -83,18 +91,21 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     @Override
     public List<PendingWrite> apply(List<PendingWrite> batch) {
         Backoff backoff = new Backoff();
-        List<PendingWrite> rows = wanted(batch);
+        List<PendingWrite> rows = side.divert(wanted(batch));
         while (!rows.isEmpty()) {
             List<PendingWrite> mine = mine(rows);
             SendResult result = mine.isEmpty() ? SendResult.ENDED : send(mine);
             if (result == SendResult.ENDED) {
                 return wanted(rows);
             }
+            if (result == SendResult.SET_BACK) {
+                return wanted(side.takeSetBack(rows));
+            }
             if (result == SendResult.FAILED && !anAnswerWaits(rows)) {
                 backoff.pause();
             }
             List<PendingWrite> left = wanted(rows);
-            if (anAnswerWaits(rows)) {
+            if (anAnswerWaits(batch)) {
                 return left;
             }
             rows = left;
@@ -102,12 +113,40 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         return List.of();
     }
 
+    @Override
+    public void sendOnce(List<PendingWrite> rows, TimeLimit limit) {
+        limitOfSideLane = limit;
+        List<PendingWrite> mine = mine(rows);
+        if (!mine.isEmpty()) {
+            send(mine);
+        }
+    }
+
+    /** An attempt does not wait, because its client goes to the shard itself. A commit that waits for its standbys is waited for to the end. */
+    @Override
+    public void refuseIfLockedTooLong(PendingWrite write, SQLException failure, Duration waited) {
+        boolean attempt = write.row().attempt() != null;
+        if (!attempt && waited.compareTo(write.timeout().dividedBy(LOCK_SHARE)) <= 0) {
+            return;
+        }
+        try (ShardConnection connection = pool.connect()) {
+            LockHolders holders = new TableLocks(write.row().table()).holders(connection.jdbc(), write.key(), waited);
+            if (holders.commit() && !attempt) {
+                write.notStored(new SQLException(holders.story(), TableLocks.LOCKED));
+            } else if (!holders.sessions().isEmpty() || !write.isFirstLockWithoutHolder()) {
+                write.fail(BatchFailures.locked(write, holders, failure, waited));
+            }
+        } catch (SQLException notAsked) {
+            write.notStored(notAsked);
+        }
+    }
+
     private static boolean anAnswerWaits(List<PendingWrite> rows) {
         return rows.stream().anyMatch(PendingWrite::waitsForItsLane);
     }
 
     private static List<PendingWrite> wanted(List<PendingWrite> rows) {
-        return rows.stream().filter(row -> row.wanted() && !row.isAside()).toList();
+        return rows.stream().filter(PendingWrite::wanted).toList();
     }
 
     /** What may be sent now. What is not this member's any more fails; what is being handed over has to wait. */
@@ -165,99 +204,100 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         long begin = System.nanoTime();
         BatchReply reply;
         try {
-            reply = writeOrSingleOut(
-                    connection, rows.stream().map(PendingWrite::row).toList(), stamp);
+            reply = writeOrSingleOut(connection, rows, stamp);
         } catch (SQLException failure) {
-            if (connection.kindOf(failure) == FailureKind.MAYBE_STORED) {
-                return failed(connection, rows, failure, FailureKind.MAYBE_STORED);
-            }
-            if (RowLocks.isLocked(failure)) {
-                return setAside(connection, rows, stamp, failure);
-            }
-            throw failure;
+            return connection.kindOf(failure) == FailureKind.MAYBE_STORED
+                    ? unanswered(connection, rows, failure)
+                    : rolledBack(connection, rows, stamp, Setback.of(failure, lastLimit, System.nanoTime() - begin));
         }
         if (reply.obstacle() == Obstacle.UNLOGGED
                 && !reply.applied()
-                && byTable(rows).size() > 1) {
+                && tablesOf(rows).size() > 1) {
             // One unlogged table must not stop the writes to other maps.
-            active.end();
-            connection.close();
-            rows.forEach(row -> row.notStored(new SQLException(reply.obstacle().what())));
-            byTable(rows).forEach(this::apply);
-            return SendResult.ENDED;
+            return new Setback(
+                            Setback.Kind.ERROR,
+                            new SQLException(reply.obstacle().what()))
+                    .applyTo(rows);
         }
         return replied(rows, stamp, reply, System.nanoTime() - begin);
     }
 
-    /** Violations are routine in a user's table, so they must not cost the search by halves that finds a bad row in ours. */
-    private BatchReply writeOrSingleOut(ShardConnection connection, List<RowWrite> rows, WriterStamp stamp)
+    /** Violations are routine in a user's table, so one more round trip settles them, without the side lanes. */
+    private BatchReply writeOrSingleOut(ShardConnection connection, List<PendingWrite> batch, WriterStamp stamp)
             throws SQLException {
+        List<RowWrite> rows = batch.stream().map(PendingWrite::row).toList();
         try {
-            return write(connection.jdbc(), rows, stamp);
+            return write(connection.jdbc(), batch, rows, stamp);
         } catch (SQLException failure) {
             if (!FailureKind.isOfUserTable(failure, connection.kindOf(failure))
                     || rows.stream().noneMatch(row -> row.table().has(Trait.CONSTRAINTS))) {
                 throw failure;
             }
             metrics.retried();
-            return WriteStatement.afterRefusal(rows, guard, maxClockSkew).execute(connection.jdbc(), stamp);
+            return WriteStatement.afterRefusal(rows, guard, maxClockSkew).execute(connection.jdbc(), stamp, lastLimit);
         }
     }
 
-    private BatchReply write(Connection connection, List<RowWrite> rows, WriterStamp stamp) throws SQLException {
-        Map<String, Table> tables = new HashMap<>();
-        rows.forEach(row -> tables.putIfAbsent(row.table().name(), row.table()));
-        Guard chosen = quickGuard.choose(connection, tables.values());
-        BatchReply reply = WriteStatement.of(rows, chosen, maxClockSkew).execute(connection, stamp);
+    private BatchReply write(Connection connection, List<PendingWrite> batch, List<RowWrite> rows, WriterStamp stamp)
+            throws SQLException {
+        Collection<Table> tables = tablesOf(batch);
+        Guard chosen = quickGuard.choose(connection, tables);
+        lastLimit = limitOf(batch, tables, chosen);
+        BatchReply reply = WriteStatement.of(rows, chosen, maxClockSkew).execute(connection, stamp, lastLimit);
         if (reply.applied() || chosen instanceof CommitGuard) {
             return reply;
         }
         quickGuard.forget();
-        return WriteStatement.of(rows, guard, maxClockSkew).execute(connection, stamp);
+        lastLimit = limitOf(batch, tables, guard);
+        return WriteStatement.of(rows, guard, maxClockSkew).execute(connection, stamp, lastLimit);
     }
 
-    private static Collection<List<PendingWrite>> byTable(List<PendingWrite> rows) {
-        return rows.stream()
-                .collect(groupingBy(row -> row.row().table().name()))
-                .values();
+    /** Tables of ours need no limit while the quick guard proves that they have no triggers. */
+    private TimeLimit limitOf(List<PendingWrite> batch, Collection<Table> tables, Guard chosen) {
+        if (limitOfSideLane != null) {
+            return limitOfSideLane;
+        }
+        boolean mayHaveTriggers = chosen instanceof CommitGuard;
+        for (Table table : tables) {
+            mayHaveTriggers |= table.has(Trait.CONSTRAINTS) || table.has(Trait.CHANGE_NOTES);
+        }
+        return mayHaveTriggers ? side.limitOnMainLane(batch) : TimeLimit.NONE;
     }
 
-    /** Somebody else has locked a row, or its table, for longer than a batch waits. */
-    private SendResult setAside(
-            ShardConnection connection, List<PendingWrite> rows, WriterStamp stamp, SQLException failure)
-            throws SQLException {
-        metrics.retried();
+    private static Collection<Table> tablesOf(List<PendingWrite> rows) {
+        Map<String, Table> tables = new HashMap<>();
+        rows.forEach(
+                row -> tables.putIfAbsent(row.row().table().name(), row.row().table()));
+        return tables.values();
+    }
+
+    /** Repeats the start of the batch without its rows. If that fails too, the shard is at fault, and otherwise a row may be. */
+    private SendResult rolledBack(
+            ShardConnection connection, List<PendingWrite> rows, WriterStamp stamp, Setback setback) {
+        SQLException failure = setback.failure();
+        FailureKind kind = connection.kindOf(failure);
+        if (kind == FailureKind.ROW && rows.size() == 1) {
+            return failed(connection, rows, failure, kind);
+        }
         connection.rollBack();
-        rows.forEach(row -> row.notStored(failure));
-        List<PendingWrite> heldUp = RowLocks.heldUp(connection, stamp, rows);
-        heldUp.forEach(locked::add);
-        if (!heldUp.isEmpty()) {
-            return SendResult.SOME_LOCKED;
+        try {
+            if (!TableLocks.holdUp(connection.jdbc(), stamp.member())) {
+                metrics.retried();
+                return setback.applyTo(rows);
+            }
+        } catch (SQLException withoutRows) {
+            if (FailureKind.of(withoutRows) == FailureKind.ROW) {
+                return failed(connection, rows, withoutRows, FailureKind.ROW);
+            }
         }
-        if ((!isolatingBlockedRow && ++locksElsewhere < TRIES_AT_LOCKS_ELSEWHERE)
-                || TableLocks.holdUp(connection.jdbc(), stamp.member())) {
-            return SendResult.FAILED;
-        }
-        active.end();
-        connection.close();
-        isolateBlockedRow(rows, failure);
-        return SendResult.ENDED;
+        return failed(connection, rows, failure, FailureKind.NOT_STORED);
     }
 
-    /** Finds the row that waits for a lock outside the batch, for example through a trigger or foreign key, so that the others go on. */
-    private void isolateBlockedRow(List<PendingWrite> rows, SQLException failure) {
-        if (isolatingBlockedRow) {
-            isolate(rows, failure);
-            return;
-        }
-        log.warn("writes to {} wait for a lock that is on none of their rows: {}", pool.shard(), failure.getMessage());
-        isolatingBlockedRow = true;
-        try {
-            isolate(rows, failure);
-        } finally {
-            isolatingBlockedRow = false;
-            locksElsewhere = 0;
-        }
+    /** Between two lost answers the shard has committed a raised epoch. So it works, and a row may be what ends the session. */
+    private SendResult unanswered(ShardConnection connection, List<PendingWrite> rows, SQLException failure) {
+        boolean again = rows.stream().anyMatch(PendingWrite::mayBeStored);
+        SendResult result = failed(connection, rows, failure, FailureKind.MAYBE_STORED);
+        return again ? new Setback(Setback.Kind.UNANSWERED, failure).applyTo(rows) : result;
     }
 
     @Override
@@ -268,7 +308,6 @@ final class BatchWriter implements LaneWork<PendingWrite> {
     private SendResult replied(List<PendingWrite> rows, WriterStamp stamp, BatchReply reply, long nanos)
             throws NotAllowedException {
         if (reply.applied()) {
-            locksElsewhere = 0;
             metrics.committed(rows.size(), nanos);
             spans.committed(rows, nanos);
             acknowledge(rows, reply);
@@ -339,9 +378,7 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         switch (kind) {
             case ROW -> {
                 connection.rollBack();
-                active.end();
-                connection.close();
-                isolate(rows, failure);
+                rows.forEach(row -> row.fail(BatchFailures.refusedByDatabase(row, failure)));
                 return SendResult.ENDED;
             }
             case NOT_STORED -> {
@@ -367,15 +404,5 @@ final class BatchWriter implements LaneWork<PendingWrite> {
         } else {
             row.fail(BatchFailures.answerLost(row, failure));
         }
-    }
-
-    /** One row is at fault: halves are tried until it stands alone. */
-    private void isolate(List<PendingWrite> rows, SQLException failure) {
-        if (rows.size() == 1) {
-            rows.get(0).fail(BatchFailures.refusedByDatabase(rows.get(0), failure));
-            return;
-        }
-        apply(rows.subList(0, rows.size() / 2));
-        apply(rows.subList(rows.size() / 2, rows.size()));
     }
 }

@@ -95,12 +95,6 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         return queued;
     }
 
-    /** Queues what had been let in before, and waited elsewhere. */
-    void offerAgain(T operation) {
-        queue.offerAgain(operation);
-        came(false);
-    }
-
     /**
      * Has an operation begun by the lane's own thread, together with others, when the next batch gathers. False, and nothing
      * is done, where those that the lane has begun still wait: this one would wait with them.
@@ -122,7 +116,7 @@ public final class Lane<T extends Pending> implements AutoCloseable {
      * Waits for what was offered. On the lane's own thread that means: begin others, and work until it is done.
      *
      * @throws ThroughlineException if it did not succeed
-     * @throws BeginAgainException on the lane's own thread, which must not wait for a locked row
+     * @throws BeginAgainException on the lane's own thread, which must not wait for a side lane
      */
     void await(T operation) {
         if (isOnItsThread()) {

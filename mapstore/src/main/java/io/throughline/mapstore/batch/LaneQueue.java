@@ -54,12 +54,6 @@ final class LaneQueue<T extends Pending> {
         return capacity.take(operations.size(), limits.mostOfMany()) && offered.addAll(operations);
     }
 
-    /** As {@link #offer}, of what had been let in before. */
-    void offerAgain(T operation) {
-        capacity.takeAgain(1);
-        offered.add(operation);
-    }
-
     /** Has operations of the last batch come first in the next one, before a later write of the same row. */
     void postpone(List<T> operations) {
         postponed.addAll(0, operations);

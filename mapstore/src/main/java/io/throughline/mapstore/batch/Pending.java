@@ -34,7 +34,7 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
     private final Verb verb;
     private final RowAddress address;
     private final Duration timeout;
-    private final long deadlineNanos;
+    private volatile long deadlineNanos;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.WAITING);
     private volatile boolean unanswered;
     private volatile @Nullable Throwable lastFailure;
@@ -44,6 +44,8 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
     private volatile boolean givesUpOnItsLane;
     private volatile boolean beginsAgain;
     private volatile boolean oneOfMany;
+    private volatile @Nullable Setback setback;
+    private volatile boolean slow;
 
     Pending(Verb verb, RowAddress address, Duration timeout) {
         this.verb = verb;
@@ -110,10 +112,52 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         return givesUpOnItsLane;
     }
 
-    /** Ends without an outcome: another one takes its place. For what was certainly not stored. */
+    /** Ends without an outcome: another one takes its place. */
     final void beginAgain() {
         beginsAgain = true;
         finish(null);
+    }
+
+    /** Takes the place of an operation that has lost an answer. To be called before this is submitted. */
+    final void continues(Pending earlier) {
+        unanswered = true;
+        lastFailure = earlier.lastFailure;
+        phase.set(Phase.SENT);
+        if (!earlier.isOverdue()) {
+            deadlineNanos = earlier.deadlineNanos;
+        }
+    }
+
+    /** Its batch has failed. The error may be about another caller's row, so it does not become this one's last failure. */
+    final void setBack(Setback ofBatch, SQLException neutral) {
+        setback = ofBatch;
+        notStored(neutral);
+    }
+
+    final @Nullable Setback takeSetback() {
+        Setback taken = setback;
+        setback = null;
+        return taken;
+    }
+
+    final void failedAlone(Setback own) {
+        lastFailure = own.failure();
+        slow = own.kind() == Setback.Kind.SLOW;
+    }
+
+    final Duration timeLeft() {
+        return Duration.ofNanos(deadlineNanos - System.nanoTime());
+    }
+
+    /** A try at the last moment would turn a refusal into an unknown outcome. To be called between tries. */
+    final void failIfLessTimeThan(Duration needed) {
+        if (timeLeft().compareTo(needed) < 0 && wanted()) {
+            fail(unanswered ? neverAnswered() : outOfTime());
+        }
+    }
+
+    private ThroughlineException outOfTime() {
+        return slow ? BatchFailures.behindSlowRows(this) : neverSent();
     }
 
     final boolean beginsAgain() {
@@ -242,7 +286,7 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
     /** Does nothing if it got done at the last moment. */
     private void giveUp() {
         if (phase.compareAndSet(Phase.WAITING, Phase.GIVEN_UP)) {
-            outcome = neverSent();
+            outcome = outOfTime();
         } else if (phase.compareAndSet(Phase.SENT, Phase.GIVEN_UP)) {
             outcome = neverAnswered();
         }

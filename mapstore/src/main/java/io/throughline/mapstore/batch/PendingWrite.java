@@ -15,7 +15,7 @@ public final class PendingWrite extends Pending {
 
     private final RowWrite row;
     private volatile boolean migrationRetry;
-    private volatile boolean aside;
+    private volatile boolean metLockWithoutHolder;
     private volatile @Nullable Object expired;
     private volatile @Nullable String stored;
 
@@ -54,13 +54,11 @@ public final class PendingWrite extends Pending {
         migrationRetry = true;
     }
 
-    /** Whether this waits for a locked row ({@link LockedWrites}), and is none of its lane's meanwhile. */
-    void setAside(boolean now) {
-        aside = now;
-    }
-
-    boolean isAside() {
-        return aside;
+    /** True once. The holder may have let go just now, which is worth one more try. */
+    boolean isFirstLockWithoutHolder() {
+        boolean first = !metLockWithoutHolder;
+        metLockWithoutHolder = true;
+        return first;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.LoadStatement;
 import io.throughline.mapstore.statement.PrimaryPosition;
 import io.throughline.mapstore.statement.StandbyLoadStatement;
+import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
@@ -46,15 +47,18 @@ final class Refills {
      * @param largest of a value with more bytes than this, only the size is read
      * @throws SQLException if the primary fails
      */
-    LoadStatement.Reply read(Connection primary, Table table, WriterStamp stamp, List<Key> keys, int largest)
+    LoadStatement.Reply read(
+            Connection primary, Table table, WriterStamp stamp, List<Key> keys, int largest, TimeLimit limit)
             throws SQLException {
         LoadStatement.@Nullable Reply reply = fromStandby(primary, table, stamp, keys, largest);
         if (reply == null) {
-            return new LoadStatement(table).execute(primary, stamp, keys, largest);
+            return new LoadStatement(table).execute(primary, stamp, keys, largest, limit);
         }
         List<Key> absent =
                 keys.stream().filter(key -> !reply.sizes().containsKey(key)).toList();
-        return absent.isEmpty() ? reply : reply.and(new LoadStatement(table).execute(primary, stamp, absent, largest));
+        return absent.isEmpty()
+                ? reply
+                : reply.and(new LoadStatement(table).execute(primary, stamp, absent, largest, limit));
     }
 
     private LoadStatement.@Nullable Reply fromStandby(

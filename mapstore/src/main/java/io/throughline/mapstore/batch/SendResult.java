@@ -6,7 +6,7 @@ enum SendResult {
     ENDED,
     /** Its writer's epoch had been raised, and the new one is known: it may be sent again at once. */
     EPOCH_RAISED,
-    /** Nothing was written, as some of it has met locks and waits elsewhere now: the others may be sent again at once. */
-    SOME_LOCKED,
+    /** Its operations have a {@link Setback}, and belong on the {@link SideLanes}. */
+    SET_BACK,
     FAILED
 }

@@ -16,20 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
- * A member's way to one shard: one write lane, a few load lanes, and the pool that they share with its writer. Nothing of it is shared
+ * A member's way to one shard: one write lane, a few load lanes, their side lanes, and the pool that they share with its writer. Nothing of it is shared
  * with another shard, so that one shard's trouble stays its own. Thread-safe.
  *
  * <p>One write lane, as two make smaller batches and so are slower (docs/internals/threads.md).
  */
 public final class ShardLanes implements AutoCloseable {
-
-    /**
-     * Of {@code write.timeout}, a locked row is waited for so many times less long. Other keys of its partition and map wait with it, as
-     * Hazelcast stores one after the other; and whoever holds a lock for longer has mostly forgotten it.
-     */
-    private static final int LOCK_SHARE = 3;
 
     private final ShardPool pool;
     private final Standbys standbys;
@@ -39,7 +34,8 @@ public final class ShardLanes implements AutoCloseable {
     private final LoadBudget budget;
     private final int loadsOfOneBatch;
     private final Lane<PendingWrite> writes;
-    private final LockedWrites locked;
+    private final SideLanes<PendingWrite> writesAside;
+    private final SideLanes<PendingLoad> loadsAside;
     private final List<Lane<PendingLoad>> loads = new ArrayList<>();
     private final AtomicInteger nextLoadLane = new AtomicInteger();
 
@@ -57,6 +53,7 @@ public final class ShardLanes implements AutoCloseable {
             CommitGuard guard,
             ReadConfig read,
             Duration maxClockSkew,
+            Duration socketTimeout,
             Executor threads,
             LoadBudget budget) {
         this.pool = pool;
@@ -67,8 +64,11 @@ public final class ShardLanes implements AutoCloseable {
         this.budget = budget;
         this.loadsOfOneBatch = read.batchLimit();
         String name = "throughline-" + pool.shard();
-        this.locked = new LockedWrites(pool, write.timeout().dividedBy(LOCK_SHARE), this::offerAgain);
-        BatchWriter writer = new BatchWriter(pool, shardWriter, migrationRetries, metrics, guard, maxClockSkew, locked);
+        TimeLimits limits = new TimeLimits(socketTimeout);
+        Function<SideLanes<PendingWrite>, BatchWriter> writers =
+                side -> new BatchWriter(pool, shardWriter, migrationRetries, metrics, guard, maxClockSkew, side);
+        this.writesAside = new SideLanes<>(name + "-side-write", limits, write.batchLimit(), writers::apply);
+        BatchWriter writer = writers.apply(writesAside);
         this.writes = new Lane<>(
                 name + "-write",
                 new LaneLimits(
@@ -76,7 +76,10 @@ public final class ShardLanes implements AutoCloseable {
                 writer,
                 threads,
                 metrics::stacked);
-        BatchLoader loader = new BatchLoader(pool, shardWriter, metrics, new Refills(standbys, metrics), budget);
+        Function<SideLanes<PendingLoad>, BatchLoader> loaders =
+                side -> new BatchLoader(pool, shardWriter, metrics, new Refills(standbys, metrics), budget, side);
+        this.loadsAside = new SideLanes<>(name + "-side-load", limits, read.batchLimit(), loaders::apply);
+        BatchLoader loader = loaders.apply(loadsAside);
         for (int lane = 1; lane <= read.lanes(); lane++) {
             loads.add(new Lane<>(
                     name + "-load-" + lane,
@@ -87,12 +90,8 @@ public final class ShardLanes implements AutoCloseable {
                     height -> {}));
         }
         metrics.queue("write", writes::waiting);
-        metrics.queue("locked", locked::waiting);
-        metrics.queue("load", () -> loads.stream().mapToInt(Lane::waiting).sum());
-    }
-
-    private void offerAgain(PendingWrite write) {
-        writes.offerAgain(write);
+        metrics.queue("locked", writesAside::waiting);
+        metrics.queue("load", () -> loads.stream().mapToInt(Lane::waiting).sum() + loadsAside.waiting());
     }
 
     private static Duration closeTimeout(Duration timeout) {
@@ -134,20 +133,15 @@ public final class ShardLanes implements AutoCloseable {
      * One that {@linkplain Pending#comesWithMany comes with many} waits for room in the queue.
      *
      * @throws ThroughlineException if the queue is full
-     * @throws BeginAgainException on the lane's own thread, if it would wait there: for a locked row, or for room
+     * @throws BeginAgainException on the lane's own thread, if it would wait there for room
      */
     public void submit(PendingWrite write) {
         shardWriter.use();
         if (migrationRetries.mayCome(write.partition())) {
             write.mayBeMigrationRetry();
         }
-        if (!locked.know(write)) {
-            offer(writes, write, "write.queue-limit");
-        } else if (writes.isOnItsThread()) {
-            throw new BeginAgainException();
-        } else {
-            locked.add(write);
-        }
+        writesAside.resume(write);
+        offer(writes, write, "write.queue-limit");
     }
 
     /** As {@link #submit(PendingWrite)}. */
@@ -205,13 +199,14 @@ public final class ShardLanes implements AutoCloseable {
     @Override
     public void close() {
         writes.close();
-        locked.close();
+        writesAside.close();
         loads.forEach(Lane::close);
+        loadsAside.close();
         standbys.close();
     }
 
     /** Tells whether a batch of writes that began before this time may still be on its way, although its callers may have given up. */
     public boolean isWritingSince(long nanos) {
-        return writes.isAtBatchFrom(nanos);
+        return writes.isAtBatchFrom(nanos) || writesAside.isAtBatchFrom(nanos);
     }
 }

@@ -5,11 +5,13 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ReadOnlyException;
 import io.throughline.mapstore.statement.InterceptedRows;
 import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.mapstore.statement.TableLocks;
+import io.throughline.mapstore.statement.TimeLimit;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** What is said of one direct operation that failed. For one thread. */
 final class DirectFailures {
 
+    /** The first errors may be a deadlock or an administrator's cancel. */
+    private static final int MOST_ERRORS = 3;
+
     private final RowOperation operation;
     private final long timeoutMillis;
     private @Nullable SQLException last;
     private boolean metLockWithoutHolder;
     private int duplicates;
+    private int errors;
 
     DirectFailures(RowOperation operation, Duration timeout) {
         this.operation = operation;
@@ -49,6 +55,15 @@ final class DirectFailures {
     boolean isFirstDuplicate() {
         SQLException failure = last;
         return failure != null && "23505".equals(failure.getSQLState()) && ++duplicates == 1;
+    }
+
+    /** Counts an error whose SQLState says that it will pass. A trigger can raise any state, so one that stays is a refusal. */
+    boolean keepsFailing(SQLException failure) {
+        return !metLock() && !FailureKind.isOfReadOnlyServer(failure) && ++errors >= MOST_ERRORS;
+    }
+
+    ThroughlineException tooSlow(SQLException failure, boolean mayBeStored) {
+        return failed(mayBeStored, ErrorCode.DATABASE_REFUSED, TimeLimit.tooSlow(failure), TimeLimit.MAKE_IT_FASTER);
     }
 
     ThroughlineException locked(LockHolders holders, Duration waited, boolean mayBeStored) {
@@ -83,7 +98,7 @@ final class DirectFailures {
                 mayBeStored,
                 ErrorCode.DATABASE_REFUSED,
                 "PostgreSQL refused it with SQLState " + failure.getSQLState() + ": " + withoutRow(failure),
-                "Correct the row, the table or the role's rights.");
+                FailureKind.wayOutOfRefusal(failure));
     }
 
     /** The detail of a NOT NULL or CHECK violation lists the whole row, also the columns that a map omits. */

@@ -14,6 +14,7 @@ import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.LockHolders;
 import io.throughline.mapstore.statement.TableLocks;
+import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.Table;
@@ -45,7 +46,11 @@ final class DirectShard implements AutoCloseable {
     DirectShard(GridConfig config, ShardConfig shard, MeterRegistry meters) {
         this.config = config;
         this.mustBeGuarded = !config.acknowledgesDegraded();
-        this.statement = new DirectStatement(config.attempts().maxClockSkew(), CommitGuard.of(config), marks);
+        this.statement = new DirectStatement(
+                config.attempts().maxClockSkew(),
+                CommitGuard.of(config),
+                marks,
+                TimeLimit.within(config.connections().socketTimeout()));
         ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "throughline client");
         this.pool = new ShardPool(
@@ -136,6 +141,12 @@ final class DirectShard implements AutoCloseable {
                     if (failures.metLock()) {
                         locked(connection, write, copies, failures, sending);
                         return null;
+                    }
+                    if (statement.limit().ended(failure, System.nanoTime() - asked)) {
+                        throw failures.tooSlow(failure, seal);
+                    }
+                    if (failures.keepsFailing(failure)) {
+                        throw failures.refusedByDatabase(failure, seal);
                     }
                 }
                 case MAYBE_STORED -> {

@@ -175,12 +175,13 @@ final class TableReads {
             }
             return true;
         } catch (SQLException failure) {
-            boolean refused = connection.endFailedRead(failure) == FailureKind.ROW && reads.size() == 1;
-            for (PendingRead read : reads) {
-                read.failures().note(failure);
-                if (refused) {
-                    read.fail(read.failures().refusedByDatabase(failure, false));
-                }
+            FailureKind kind = connection.endFailedRead(failure);
+            reads.forEach(read -> read.failures().note(failure));
+            DirectFailures first = reads.get(0).failures();
+            boolean refused = reads.size() == 1
+                    && (kind == FailureKind.ROW || (kind == FailureKind.NOT_STORED && first.keepsFailing(failure)));
+            if (refused) {
+                reads.get(0).fail(first.refusedByDatabase(failure, false));
             }
             return refused;
         }

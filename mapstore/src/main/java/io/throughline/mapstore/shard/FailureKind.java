@@ -3,6 +3,8 @@ package io.throughline.mapstore.shard;
 import java.sql.SQLException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /**
  * What a failure says about the rows that were sent. By SQLState (PostgreSQL, appendix A): a state that the server sent
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public enum FailureKind {
     /** One row or one table is at fault; nothing was stored, and the others may be sent without it. */
     ROW,
-    /** Nothing was stored, and the same batch may succeed later. */
+    /** Nothing was stored, and the same batch may succeed later. A trigger can raise these states too, so only a retry can tell. */
     NOT_STORED,
     /** The answer is lost. */
     MAYBE_STORED;
@@ -41,7 +43,7 @@ public enum FailureKind {
     public static FailureKind of(SQLException failure) {
         for (SQLException each = failure; each != null; each = each.getNextException()) {
             if (answerLost(each.getSQLState())) {
-                return MAYBE_STORED;
+                return leavesSessionIntact(failure) ? NOT_STORED : MAYBE_STORED;
             }
         }
         return PASSING_CLASSES.contains(failure.getSQLState().substring(0, 2)) ? NOT_STORED : ROW;
@@ -66,6 +68,46 @@ public enum FailureKind {
      */
     public static boolean isOfUserTable(SQLException failure, FailureKind kind) {
         return kind == ROW || (kind == NOT_STORED && "55000".equals(failure.getSQLState()));
+    }
+
+    /**
+     * Tells whether the server has reported an error and then finished the round trip. The state cannot tell that, because a trigger can
+     * raise 08006, and extensions report bad input as XX000. If a session ends, the driver appends an error of its own.
+     */
+    static boolean leavesSessionIntact(SQLException failure) {
+        for (SQLException each = failure; each != null; each = each.getNextException()) {
+            ServerErrorMessage message = fromServer(each);
+            if (message == null
+                    || "FATAL".equals(message.getSeverity())
+                    || "PANIC".equals(message.getSeverity())
+                    || each.getSQLState() == null
+                    || (SESSION_SWAPPED.contains(each.getSQLState()) && !isFromFunction(each))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Tells whether the server takes no writes at all. It says so before any trigger runs. */
+    public static boolean isOfReadOnlyServer(SQLException failure) {
+        return "25006".equals(failure.getSQLState()) && !isFromFunction(failure);
+    }
+
+    /** Returns the advice for an operation that PostgreSQL keeps refusing. The classes 53 and 58 are those of a full or broken disk. */
+    public static String wayOutOfRefusal(SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
+        return state.startsWith("53") || state.startsWith("58")
+                ? "Check the server's disk, memory and log, and the table's triggers."
+                : "Correct the row, the table or the role's rights.";
+    }
+
+    private static boolean isFromFunction(SQLException failure) {
+        ServerErrorMessage message = fromServer(failure);
+        return message != null && message.getWhere() != null;
+    }
+
+    private static @Nullable ServerErrorMessage fromServer(SQLException failure) {
+        return failure instanceof PSQLException known ? known.getServerErrorMessage() : null;
     }
 
     private static boolean answerLost(@Nullable String state) {

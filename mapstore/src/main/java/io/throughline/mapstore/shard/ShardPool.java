@@ -22,7 +22,9 @@ public final class ShardPool implements AutoCloseable {
      * statement_timeout or a cancel may meet the commit's wait for the standbys instead, which then ends as a success with a warning
      * ({@code SyncRepWaitForLSN}).
      */
-    private static final String SHORT_LOCK_WAIT = "SET lock_timeout = '100ms'";
+    public static final Duration LOCK_WAIT = Duration.ofMillis(100);
+
+    private static final String SHORT_LOCK_WAIT = "SET lock_timeout = " + LOCK_WAIT.toMillis();
 
     private final String shard;
     private final PersistentSource source;
@@ -61,7 +63,7 @@ public final class ShardPool implements AutoCloseable {
         config.setValidationTimeout(Math.min(patience.toMillis(), 1_000));
         // A shard that is down must not keep its member from starting to serve the others.
         config.setInitializationFailTimeout(-1);
-        config.setExceptionOverride(new ReadOnlyLeaves());
+        config.setExceptionOverride(new Evictions());
         config.setMetricsTrackerFactory(new MicrometerMetricsTrackerFactory(meters));
         this.pool = new HikariDataSource(config);
     }

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxClockSkew how far ahead of the shard's clock a deadline may be
  */
-public record DirectStatement(Duration maxClockSkew, CommitGuard guard, InterceptorMarks marks) {
+public record DirectStatement(Duration maxClockSkew, CommitGuard guard, InterceptorMarks marks, TimeLimit limit) {
+
+    public DirectStatement(Duration maxClockSkew, CommitGuard guard, InterceptorMarks marks) {
+        this(maxClockSkew, guard, marks, TimeLimit.NONE);
+    }
 
     /**
      * @param deadline later than that of every copy sent before
@@ -41,8 +45,9 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard, Intercep
         Sql marked = write.value() == null ? Sql.of("false") : marks.condition(connection, table.map());
         Sql sql = Sql.of("BEGIN", check(table, marked))
                 .withParametersOf(marked)
+                .then(limit.impose())
                 .then(rows)
-                .then(WriterGuard.commit(guard));
+                .then(WriterGuard.commit(guard, limit));
         try (PreparedStatement statement = sql.prepare(connection)) {
             statement.execute();
             return reply(statement, table, rows, seal);
@@ -67,6 +72,7 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard, Intercep
             intercepted = row.getBoolean(2);
             marked = row.getBoolean(3);
         }
+        limit.impose().skipToLastResult(statement);
         rows.skipToLastResult(statement);
         try (ResultSet row = statement.getResultSet()) {
             row.next();
@@ -76,6 +82,7 @@ public record DirectStatement(Duration maxClockSkew, CommitGuard guard, Intercep
             List<Long> attempts = attempts(row.getArray(4));
             long now = row.getLong(5);
             statement.getMoreResults(); // SET CONSTRAINTS
+            limit.lift().skipToLastResult(statement);
             statement.getMoreResults(); // COMMIT
             statement.getMoreResults();
             try (ResultSet after = statement.getResultSet()) {

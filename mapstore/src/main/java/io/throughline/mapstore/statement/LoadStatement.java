@@ -44,10 +44,19 @@ public record LoadStatement(Table table) {
 
     /** @param largest of a value with more bytes than this, only the size is read */
     public Reply execute(Connection connection, WriterStamp stamp, List<Key> keys, int largest) throws SQLException {
-        try (PreparedStatement statement = withWriter(table.reads().withSizes(keys), "", stamp, largest)
-                        .prepare(connection);
-                ResultSet rows = statement.executeQuery()) {
-            return reply(rows);
+        return execute(connection, stamp, keys, largest, TimeLimit.NONE);
+    }
+
+    /** The statements of one round trip share a transaction, with which the limit ends. */
+    public Reply execute(Connection connection, WriterStamp stamp, List<Key> keys, int largest, TimeLimit limit)
+            throws SQLException {
+        Sql sql = limit.impose().then(withWriter(table.reads().withSizes(keys), "", stamp, largest));
+        try (PreparedStatement statement = sql.prepare(connection)) {
+            statement.execute();
+            limit.impose().skipToLastResult(statement);
+            try (ResultSet rows = statement.getResultSet()) {
+                return reply(rows);
+            }
         }
     }
 

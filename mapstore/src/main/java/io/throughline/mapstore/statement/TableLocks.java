@@ -1,7 +1,6 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
-import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
@@ -10,9 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -47,54 +44,6 @@ public record TableLocks(Table table) {
             WHERE on_table AND session.pid <> pg_backend_pid() AND (of_table OR of_row OR xact_start IS NULL
                 OR xact_start < clock_timestamp() - ? * interval '1 millisecond')
             ORDER BY xact_start""";
-
-    /** How a look finds a row. */
-    public enum Row {
-        FREE,
-        LOCKED,
-        /** Not there, or inserted by a transaction that still runs. */
-        UNSEEN
-    }
-
-    /**
-     * Of each row, without waiting.
-     *
-     * @param toDelete a delete waits for more than an update: also for whoever refers to the row by a foreign key
-     * @throws SQLException {@link #LOCKED} where the whole table is
-     */
-    public Map<Key, Row> rowStates(Connection connection, List<Key> keys, boolean toDelete) throws SQLException {
-        Sql sql = Sql.of("BEGIN", "LOCK TABLE " + table.name() + " IN ROW EXCLUSIVE MODE NOWAIT")
-                .then(table.locks().freeRows(keys, toDelete))
-                .then(Sql.of("ROLLBACK"));
-        Map<Key, Row> found = new HashMap<>();
-        keys.forEach(key -> found.put(key, Row.UNSEEN));
-        try (PreparedStatement statement = sql.prepare(connection)) {
-            statement.execute();
-            statement.getMoreResults();
-            statement.getMoreResults();
-            try (ResultSet rows = statement.getResultSet()) {
-                while (rows.next()) {
-                    found.put(table.keyType().read(rows, 1), rows.getBoolean(2) ? Row.FREE : Row.LOCKED);
-                }
-            }
-        }
-        return found;
-    }
-
-    /**
-     * Returns when nobody else is about to insert the key. That no look at rows can tell, only an insert that waits for it. It doesn't
-     * for long, as there may be hundreds to ask about.
-     *
-     * @throws SQLException {@link #LOCKED} where somebody is
-     */
-    public void awaitInserts(Connection connection, RowWrite row) throws SQLException {
-        Sql sql = Sql.of("BEGIN", "SET LOCAL lock_timeout = '1ms'")
-                .then(table.locks().insert(row))
-                .then(Sql.of("ROLLBACK"));
-        try (PreparedStatement statement = sql.prepare(connection)) {
-            statement.execute();
-        }
-    }
 
     /** Whether a fence or a raise has the writer's row now, for which each of its batches waits. */
     public static boolean holdUp(Connection connection, UUID writer) throws SQLException {
@@ -137,9 +86,14 @@ public record TableLocks(Table table) {
 
     /** The transaction that has locked the row, if it is one alone; else a number that no running one has, or none. */
     private String locker(Connection connection, Key key) throws SQLException {
-        try (PreparedStatement statement = table.locks().locker(key).prepare(connection);
-                ResultSet row = statement.executeQuery()) {
-            return row.next() ? row.getString(1) : "";
+        Sql sql = Sql.of("SELECT set_config('lock_timeout', '1ms', true)")
+                .then(table.locks().locker(key));
+        try (PreparedStatement statement = sql.prepare(connection)) {
+            statement.execute();
+            statement.getMoreResults();
+            try (ResultSet row = statement.getResultSet()) {
+                return row.next() ? row.getString(1) : "";
+            }
         } catch (SQLException failure) {
             if (LOCKED.equals(failure.getSQLState())) {
                 return ""; // the whole table is

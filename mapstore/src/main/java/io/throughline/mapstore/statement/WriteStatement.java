@@ -168,23 +168,30 @@ public final class WriteStatement {
      * exception that leaves the connection alive, the caller owes it a ROLLBACK.
      */
     public BatchReply execute(Connection connection, WriterStamp stamp) throws SQLException {
+        return execute(connection, stamp, TimeLimit.NONE);
+    }
+
+    /** As {@link #execute(Connection, WriterStamp)}, with a limit for the statements that touch the rows. */
+    public BatchReply execute(Connection connection, WriterStamp stamp, TimeLimit limit) throws SQLException {
         List<Table> tables = parts.stream().map(Part::table).toList();
         Sql sql = (oneByOne ? Sql.of("ROLLBACK") : Sql.of())
                 .then(Sql.of("BEGIN", WriterGuard.lock(guard, tables)))
                 .with(stamp.epoch())
-                .with(stamp.member());
+                .with(stamp.member())
+                .then(limit.impose());
         parts.forEach(part -> sql.then(part.sql()));
-        try (PreparedStatement statement = sql.then(WriterGuard.commit(guard)).prepare(connection)) {
+        try (PreparedStatement statement =
+                sql.then(WriterGuard.commit(guard, limit)).prepare(connection)) {
             statement.execute();
             if (oneByOne) {
                 statement.getMoreResults();
             }
-            return reply(statement);
+            return reply(statement, limit);
         }
     }
 
     /** The results are, in order: BEGIN, the writer, those of each part, COMMIT, the replication. */
-    private BatchReply reply(PreparedStatement statement) throws SQLException {
+    private BatchReply reply(PreparedStatement statement, TimeLimit limit) throws SQLException {
         statement.getMoreResults();
         WriterRow writer = WriterRow.MISSING;
         boolean applied = false;
@@ -199,6 +206,7 @@ public final class WriteStatement {
                 intercepting = names == null ? List.of() : List.of((String[]) names.getArray());
             }
         }
+        limit.impose().skipToLastResult(statement);
         Map<RowAddress, AttemptOutcome> notApplied = new HashMap<>();
         Map<RowAddress, Object> expired = new HashMap<>();
         Set<RowAddress> changed = new HashSet<>();
@@ -224,6 +232,7 @@ public final class WriteStatement {
             }
         }
         statement.getMoreResults(); // SET CONSTRAINTS
+        limit.lift().skipToLastResult(statement);
         statement.getMoreResults(); // COMMIT
         statement.getMoreResults();
         try (ResultSet row = statement.getResultSet()) {

@@ -33,7 +33,12 @@ final class WriterGuard {
      * open. An error of theirs in the COMMIT itself could not be told from an error of the check after it.
      */
     static Sql commit(Guard guard) {
-        return Sql.of("SET CONSTRAINTS ALL IMMEDIATE", "COMMIT", guard.after());
+        return commit(guard, TimeLimit.NONE);
+    }
+
+    /** The limit still holds for the deferred triggers, but not for the COMMIT. */
+    static Sql commit(Guard guard, TimeLimit limit) {
+        return Sql.of("SET CONSTRAINTS ALL IMMEDIATE").then(limit.lift()).then(Sql.of("COMMIT", guard.after()));
     }
 
     private WriterGuard() {}

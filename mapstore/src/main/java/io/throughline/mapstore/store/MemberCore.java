@@ -104,6 +104,7 @@ public final class MemberCore {
                 CommitGuard.of(config),
                 config.read(),
                 config.attempts().maxClockSkew(),
+                config.connections().socketTimeout(),
                 threads,
                 budget);
         return new MemberShard(access, writer, ofShard);

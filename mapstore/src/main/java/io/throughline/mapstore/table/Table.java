@@ -250,14 +250,8 @@ public interface Table {
         Sql withSizesOnStandby(List<Key> keys, String oldest);
     }
 
-    /** Statements that find out which rows others have locked. The caller rolls them back. */
+    /** Finds out who has locked a row. */
     interface Locks {
-
-        /** Returns a query that never waits. For each key that has a row, it returns the key and whether the row is free. */
-        Sql freeRows(List<Key> keys, boolean toDelete);
-
-        /** Returns a statement that waits while another transaction inserts this key. */
-        Sql insert(RowWrite row);
 
         /** Returns a query for the id of the transaction that last locked the row, as text. */
         Sql locker(Key key);

@@ -122,7 +122,7 @@ final class UserTable implements Table {
 
     @Override
     public Locks locks() {
-        return new UserLocks(layout, batches);
+        return new UserLocks(layout);
     }
 
     @Override

@@ -35,7 +35,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +60,8 @@ class BatchWriterTest {
     private final Cluster cluster = stub(Cluster.class, (self, method, arguments) -> member);
     private final Membership membership =
             new Membership(stub(HazelcastInstance.class, (self, method, arguments) -> cluster), 1);
-    private final LockedWrites locked = new LockedWrites(pool, LONG, write -> {});
+    private final SideLanes<PendingWrite> side =
+            new SideLanes<>("test", new TimeLimits(LONG), 1, lanes -> writer(pool));
     private final BatchWriter writer = writer(pool);
 
     private BatchWriter writer(ShardPool to) {
@@ -72,12 +72,12 @@ class BatchWriterTest {
                 new ShardMetrics(meters, "shard-1"),
                 CommitGuard.STANDBYS,
                 LONG,
-                locked);
+                side);
     }
 
     @AfterEach
     void close() {
-        locked.close();
+        side.close();
         pool.close();
     }
 
@@ -116,18 +116,21 @@ class BatchWriterTest {
     /** Each write whose row is locked waits for it, and those of rows that it has known as locked. */
     @Test
     void what_is_thrown_when_locks_are_looked_at_does_not_end_that() {
-        List<PendingWrite> back = new CopyOnWriteArrayList<>();
-        try (ShardPool answering = answering(new AtomicInteger());
-                LockedWrites looked = new LockedWrites(answering, LONG, write -> {
-                    back.add(write);
-                    if (back.size() == 1) {
+        AtomicInteger tries = new AtomicInteger();
+        try (SideLanes<PendingWrite> failing =
+                new SideLanes<>("test", new TimeLimits(LONG), 1, lanes -> (writes, limit) -> {
+                    if (tries.incrementAndGet() == 1) {
                         throw new StackOverflowError("of a test");
                     }
+                    writes.forEach(Pending::succeed);
                 })) {
-            looked.add(write("first", MINE, LONG));
-            await().until(() -> back.size() == 1);
-            looked.add(write("second", MINE, LONG));
-            await().until(() -> back.size() == 2);
+            List<PendingWrite> writes = List.of(write("first", MINE, LONG), write("second", MINE, LONG));
+            new Setback(Setback.Kind.LOCKED, new SQLException("locked")).applyTo(writes);
+
+            failing.takeSetBack(writes);
+
+            writes.forEach(Pending::await);
+            assertThat(tries).hasValue(3);
         }
     }
 
@@ -138,7 +141,7 @@ class BatchWriterTest {
                 if (arguments[0] != PGConnection.class) {
                     throw new SQLException("no driver's own");
                 }
-                yield stub(PGConnection.class, (same, asked, none) -> 1);
+                yield stub(PGConnection.class, (same, asked, none) -> nothing(asked));
             }
             case "createStatement" -> stub(Statement.class, (same, asked, none) -> nothing(asked));
             case "close" -> {

@@ -10,12 +10,12 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.statement.TableLocks;
-import io.throughline.mapstore.statement.TableLocks.Row;
 import io.throughline.mapstore.table.SharedTable;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -127,10 +127,16 @@ class SharedTablesTest {
             other.setAutoCommit(false);
             lock.execute("SELECT FROM orders_any.entries WHERE map = 'orders-1' FOR UPDATE");
 
-            assertThat(new TableLocks(table("orders-1")).rowStates(connection, List.of(key), false))
-                    .containsEntry(key, Row.LOCKED);
-            assertThat(new TableLocks(table("orders-2")).rowStates(connection, List.of(key), false))
-                    .containsEntry(key, Row.FREE);
+            // No transaction is a day old, so only the row itself can name a holder.
+            Duration waited = Duration.ofDays(1);
+            assertThat(new TableLocks(table("orders-1"))
+                            .holders(connection, key, waited)
+                            .sessions())
+                    .hasSize(1);
+            assertThat(new TableLocks(table("orders-2"))
+                            .holders(connection, key, waited)
+                            .sessions())
+                    .isEmpty();
         }
     }
 

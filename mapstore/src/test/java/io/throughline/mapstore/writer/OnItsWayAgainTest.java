@@ -94,6 +94,7 @@ class OnItsWayAgainTest {
                 CommitGuard.of(config),
                 config.read(),
                 LONG,
+                config.connections().socketTimeout(),
                 task -> {},
                 LoadBudget.ofShards(1, HeapLimits.ofThisJvm(1 << 20), System::nanoTime)
                         .get(0));

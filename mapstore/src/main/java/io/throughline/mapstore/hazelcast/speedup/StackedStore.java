@@ -6,8 +6,8 @@ import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.batch.BeginAgainException;
 
 /**
- * Hazelcast's step that is one store or one delete, as a lane begins it on its own thread. Where its row is locked it is taken once more, on a
- * thread of the pool ({@code StackingExecutor} stacks no step of this class), where it may wait: those begun with it have their answers meanwhile. Nothing was stored then, and the step has
+ * Hazelcast's step that is one store or one delete, as a lane begins it on its own thread. If it needs a side lane, it is taken once more, on a
+ * thread of the pool ({@code StackingExecutor} stacks no step of this class), where it may wait: those begun with it have their answers meanwhile. The step has
  * changed nothing before it calls the store.
  *
  * <p>For one operation.

@@ -1,0 +1,108 @@
+package io.throughline.mapstore.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Table;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class SideLanesTest {
+
+    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final TimeLimits LIMITS = new TimeLimits(Duration.ofSeconds(5));
+
+    private static RowAddress row(String key) {
+        return RowAddress.of(Verb.PUT, KV, key, 7, "shard-1");
+    }
+
+    private static PendingWrite write(String key) {
+        return new PendingWrite(new RowWrite(row(key), new ColumnValue("v", 1), null), Duration.ofMinutes(2));
+    }
+
+    private static List<PendingWrite> slow(List<PendingWrite> writes) {
+        new Setback(Setback.Kind.SLOW, new SQLException("slow")).applyTo(writes);
+        return writes;
+    }
+
+    @Test
+    void a_write_does_not_overtake_a_slow_one_of_its_row_whose_caller_has_gone() throws InterruptedException {
+        PendingWrite first = write("key");
+        Semaphore onSlowLane = new Semaphore(0);
+        Semaphore answered = new Semaphore(0);
+        try (SideLanes<PendingWrite> side = new SideLanes<>("test", LIMITS, 256, lanes -> (writes, limit) -> {
+            if (!writes.contains(first)) {
+                writes.forEach(Pending::succeed);
+            } else if (limit.equals(LIMITS.longest())) {
+                onSlowLane.release();
+                answered.acquireUninterruptibly();
+            } else {
+                slow(writes);
+            }
+        })) {
+            side.takeSetBack(slow(List.of(first)));
+            onSlowLane.acquire();
+            first.fail(first.neverAnswered());
+            PendingWrite second = write("key");
+            PendingWrite other = write("other");
+
+            assertThat(side.divert(List.of(second, other))).containsExactly(other);
+            side.takeSetBack(slow(List.of(other)));
+            other.await();
+
+            assertThat(second.wanted()).isTrue();
+            assertThat(side.isAtBatchFrom(System.nanoTime())).isTrue();
+            answered.release();
+            second.await();
+        }
+    }
+
+    @Test
+    void a_store_that_begins_again_keeps_its_lost_answer_and_its_deadline() {
+        try (SideLanes<PendingWrite> side = new SideLanes<>("test", LIMITS, 256, lanes -> (writes, limit) -> {})) {
+            PendingWrite stacked = write("key");
+            stacked.givesUpOnItsLane();
+            stacked.maybeStored(new SQLException("lost"));
+            side.takeSetBack(slow(List.of(stacked)));
+            PendingWrite again = write("key");
+
+            side.resume(again);
+
+            assertThat(stacked.beginsAgain()).isTrue();
+            assertThat(again.failure(ErrorCode.ROW_LOCKED, "locked", "Wait.", null))
+                    .isInstanceOf(UnknownOutcomeException.class);
+            assertThat(again.deadlineNanos()).isEqualTo(stacked.deadlineNanos());
+        }
+    }
+
+    @Test
+    void two_harmful_rows_make_their_table_a_suspect_for_a_while() {
+        AtomicLong now = new AtomicLong();
+        Suspects suspects = new Suspects(now::get);
+        suspects.confirm(row("first"));
+        suspects.confirm(row("first"));
+        assertThat(suspects.include(row("other"))).isFalse();
+
+        suspects.confirm(row("second"));
+        assertThat(suspects.include(row("other"))).isTrue();
+
+        now.addAndGet(Suspects.OF_A_TABLE.toNanos() + 1);
+        assertThat(suspects.anyLeft()).isTrue();
+        assertThat(suspects.include(row("other"))).isFalse();
+        assertThat(suspects.include(row("first"))).isTrue();
+
+        now.addAndGet(Suspects.OF_A_ROW.toNanos());
+        assertThat(suspects.anyLeft()).isFalse();
+    }
+}
