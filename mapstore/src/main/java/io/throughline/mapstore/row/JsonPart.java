@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value inside a valid JSON document. It keeps its text, so no number is rounded and no nested document is reformatted.
@@ -30,6 +31,23 @@ record JsonPart(JsonToken token, String json, String text) {
             throw new UncheckedIOException(e);
         }
         return fields;
+    }
+
+    /** Returns one field of an object, or null if there is none. */
+    static @Nullable JsonPart fieldOf(String object, String field) {
+        try (JsonParser parser = JsonValues.PARSERS.createParser(object)) {
+            parser.nextToken();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                if (name.equals(field)) {
+                    return current(parser, object);
+                }
+                parser.skipChildren();
+            }
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the elements of this array. */

@@ -87,7 +87,7 @@ final class RecordsToJson {
             return "null";
         }
         if (value instanceof byte[] bytes && column.kind() == Kind.BYTEA) {
-            return JsonPart.quoted("\\x" + HexFormat.of().formatHex(bytes));
+            return scalar(bytes);
         }
         if (value.getClass().isArray()) {
             StringJoiner elements = new StringJoiner(",", "[", "]");
@@ -110,22 +110,27 @@ final class RecordsToJson {
     }
 
     private static String scalar(Object value) {
+        boolean bare = value instanceof Boolean
+                || value instanceof BigDecimal
+                || (value instanceof Number number && Double.isFinite(number.doubleValue()));
+        return bare ? text(value) : JsonPart.quoted(text(value));
+    }
+
+    /** Returns the text that PostgreSQL reads as this value. */
+    static String text(Object value) {
         if (value instanceof BigDecimal number) {
             return Math.abs((long) number.scale()) > LARGEST_PLAIN_SCALE ? number.toString() : number.toPlainString();
         }
-        if (value instanceof Boolean || (value instanceof Number number && Double.isFinite(number.doubleValue()))) {
-            return value.toString();
-        }
         if (value instanceof LocalDate date) {
-            return JsonPart.quoted(dated(date, ""));
+            return dated(date, "");
         }
         if (value instanceof LocalDateTime time) {
-            return JsonPart.quoted(dated(time.toLocalDate(), "T" + time.toLocalTime()));
+            return dated(time.toLocalDate(), "T" + time.toLocalTime());
         }
         if (value instanceof OffsetDateTime time) {
-            return JsonPart.quoted(dated(time.toLocalDate(), "T" + time.toOffsetTime()));
+            return dated(time.toLocalDate(), "T" + time.toOffsetTime());
         }
-        return JsonPart.quoted(value.toString());
+        return value instanceof byte[] bytes ? "\\x" + HexFormat.of().formatHex(bytes) : value.toString();
     }
 
     /** Java's year 0 is PostgreSQL's 1 BC. */

@@ -134,16 +134,22 @@ public final class RowDocuments {
     }
 
     private static void checkSpelling(Column column, JsonPart part) throws InvalidRowException {
-        Spelling spelling = SPELLINGS.get(column.kind());
-        if (spelling == null || part.isNull()) {
+        if (!SPELLINGS.containsKey(column.kind()) || part.isNull()) {
             return;
         }
         if (column.array() && part.isArray()) {
             for (JsonPart element : part.elements()) {
                 checkSpelling(column, element);
             }
-        } else if (!spelling.pattern().matcher(part.text()).matches()) {
-            throw invalid("the field " + RowOperation.shown(column.field()) + " has " + RowOperation.shown(part.text())
+        } else {
+            checkSpelling(column, part.text());
+        }
+    }
+
+    static void checkSpelling(Column column, String text) throws InvalidRowException {
+        Spelling spelling = SPELLINGS.get(column.kind());
+        if (spelling != null && !spelling.pattern().matcher(text).matches()) {
+            throw invalid("the field " + RowOperation.shown(column.field()) + " has " + RowOperation.shown(text)
                     + ", and its column takes text such as " + spelling.example());
         }
     }

@@ -14,6 +14,7 @@ import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
@@ -122,6 +123,12 @@ public final class GridMapStore
     public boolean readsBack() {
         MapWiring wired = map;
         return wired != null && wired.table().has(Trait.COMPUTED_ROWS);
+    }
+
+    @Override
+    public List<Column> typedColumns() {
+        MapWiring wired = map;
+        return wired == null ? List.of() : wired.table().typedColumns();
     }
 
     @Override

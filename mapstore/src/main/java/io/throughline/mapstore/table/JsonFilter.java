@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Filters are immutable.
  */
-public sealed interface JsonFilter {
+public sealed interface JsonFilter
+        permits JsonFilter.AllOf, JsonFilter.AnyOf, JsonFilter.OneOf, JsonFilter.Range, ComparisonSql {
 
     /** Lets every document through. */
     JsonFilter NONE = new AllOf(List.of());

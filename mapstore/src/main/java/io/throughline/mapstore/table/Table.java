@@ -3,6 +3,7 @@ package io.throughline.mapstore.table;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;
@@ -128,6 +129,11 @@ public interface Table {
 
     /** @param pieceBytes about how many bytes of values a scan holds at a time */
     Scans scans(int pieceBytes);
+
+    /** Returns the fields of values that queries compare by the types of their columns. */
+    default List<TableShape.Column> typedColumns() {
+        return List.of();
+    }
 
     /**
      * @param partitions limits ranges to the rows that name one of these partitions; empty for all rows

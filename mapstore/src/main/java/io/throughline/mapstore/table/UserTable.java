@@ -15,6 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -145,9 +146,13 @@ final class UserTable implements Table {
     }
 
     @Override
+    public List<TableShape.Column> typedColumns() {
+        return layout.shape().columns();
+    }
+
+    @Override
     public Scans scans(int pieceBytes) {
-        return new CursorScans(
-                this, new UserScans(layout, ColumnFilter.of(layout.shape(), records != null)), pieceBytes);
+        return new CursorScans(this, new UserScans(layout, ColumnFilter.of(layout.shape())), pieceBytes);
     }
 
     @Override

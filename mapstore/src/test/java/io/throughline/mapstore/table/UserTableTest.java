@@ -423,7 +423,7 @@ class UserTableTest {
         assertThat(shop.query("SELECT id FROM shop.parts")).isEmpty();
     }
 
-    /** The same documents in a map of ours are not filtered by PostgreSQL, because they have no index. */
+    /** The same documents in a map of ours are not filtered by PostgreSQL, because they have no index. {@link TypedQueryTest} has the other types. */
     @Test
     void random_comparisons_find_what_hazelcast_finds_without_a_filter() {
         shop.execute("""
@@ -436,8 +436,7 @@ class UserTableTest {
         IMap<Integer, HazelcastJsonValue> queried = grid.member(0).getMap("queried");
         IMap<String, HazelcastJsonValue> documents = grid.member(0).getMap("documents");
         queried.entrySet().forEach(entry -> documents.set(entry.getKey().toString(), entry.getValue()));
-        List<String> fields =
-                List.of("id", "yes", "big", "single", "double", "exact", "words", "day", "instant", "uuid", "mood");
+        List<String> fields = List.of("id", "words");
         List<Comparable<?>> arguments = List.of(
                 0,
                 2,

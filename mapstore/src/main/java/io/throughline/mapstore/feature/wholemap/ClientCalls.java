@@ -83,7 +83,7 @@ final class ClientCalls implements ClientMessages.Link {
         boolean onWholeMap = task instanceof AbstractMapQueryMessageTask || BESIDE_QUERIES.contains(task.getClass());
         return onWholeMap && !wantsMemory(connection) && !calls.isForMemory(mapOf(message))
                 ? new StoredCallTask(message, node, connection, (AbstractMessageTask<?>) task, this)
-                : task;
+                : ListenerPredicates.checking(task, message, node, connection, calls);
     }
 
     private boolean wantsMemory(Connection connection) {

@@ -5,9 +5,7 @@ import com.hazelcast.core.TypeConverter;
 import com.hazelcast.query.PartitionPredicate;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.impl.Numbers;
-import com.hazelcast.query.impl.PredicateBuilderImpl;
 import com.hazelcast.query.impl.TypeConverters;
-import com.hazelcast.query.impl.predicates.AbstractPredicate;
 import com.hazelcast.query.impl.predicates.AndPredicate;
 import com.hazelcast.query.impl.predicates.BetweenPredicate;
 import com.hazelcast.query.impl.predicates.EqualPredicate;
@@ -16,8 +14,9 @@ import com.hazelcast.query.impl.predicates.InPredicate;
 import com.hazelcast.query.impl.predicates.OrPredicate;
 import com.hazelcast.query.impl.predicates.PagingPredicateImpl;
 import com.hazelcast.query.impl.predicates.RangePredicate;
-import com.hazelcast.query.impl.predicates.SqlPredicate;
-import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.hazelcast.correction.PredicateTrees;
+import io.throughline.mapstore.hazelcast.correction.TypedComparison;
+import io.throughline.mapstore.table.ComparisonSql;
 import io.throughline.mapstore.table.JsonFilter;
 import io.throughline.mapstore.table.JsonFilter.Interval;
 import java.util.ArrayList;
@@ -55,17 +54,15 @@ public final class JsonFilters {
     }
 
     /** Classes are compared exactly, because a user's subclass may accept other entries. */
-    private JsonFilter translate(@Nullable Object predicate) {
+    private JsonFilter translate(@Nullable Predicate<?, ?> given) {
+        Object predicate = given == null ? null : PredicateTrees.unwrapped(given);
         Class<?> type = predicate == null ? Void.class : predicate.getClass();
         if (predicate instanceof PartitionPredicate<?, ?> partition) {
             return translate(partition.getTarget());
         } else if (predicate instanceof PagingPredicateImpl<?, ?> paging && type == PagingPredicateImpl.class) {
             return translate(paging.getPredicate());
-        } else if (predicate instanceof SqlPredicate sql && type == SqlPredicate.class) {
-            return translate(sql.getPredicate());
-        } else if (predicate instanceof PredicateBuilderImpl builder && type == PredicateBuilderImpl.class) {
-            List<?> built = (List<?>) field(PredicateBuilderImpl.class, "lsPredicates", builder);
-            return built.isEmpty() ? JsonFilter.NONE : translate(built.get(0));
+        } else if (predicate instanceof TypedComparison typed) {
+            return new ComparisonSql(typed.matcher().comparison());
         } else if (predicate instanceof AndPredicate and) {
             return JsonFilter.allOf(translateEach(and.getPredicates()));
         } else if (predicate instanceof OrPredicate or) {
@@ -73,7 +70,7 @@ public final class JsonFilters {
         } else if (predicate instanceof EqualPredicate equal && type == EqualPredicate.class) {
             return oneOf(equal.getAttribute(), equal.getFrom());
         } else if (predicate instanceof InPredicate in && type == InPredicate.class) {
-            return oneOf((String) field(AbstractPredicate.class, "attributeName", in), in.getValues());
+            return oneOf(PredicateTrees.attributeOf(in), in.getValues());
         } else if (predicate instanceof RangePredicate range
                 && (type == GreaterLessPredicate.class || type == BetweenPredicate.class)) {
             return JsonFilter.allOf(List.of(
@@ -83,7 +80,7 @@ public final class JsonFilters {
         return JsonFilter.NONE;
     }
 
-    private List<JsonFilter> translateEach(Object[] predicates) {
+    private List<JsonFilter> translateEach(Predicate<?, ?>[] predicates) {
         return Arrays.stream(predicates).map(this::translate).toList();
     }
 
@@ -162,14 +159,6 @@ public final class JsonFilters {
             return Optional.of(converter.convert(argument));
         } catch (IllegalArgumentException notConvertible) {
             return Optional.empty();
-        }
-    }
-
-    private static Object field(Class<?> declaring, String name, Object owner) {
-        try {
-            return PrivateFields.get(declaring, name, owner);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Hazelcast has no field " + name + " in " + declaring.getName(), e);
         }
     }
 }

@@ -210,4 +210,18 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
             }
         };
     }
+
+    @Override
+    protected UUID addEntryListenerInternal(
+            Object listener, Predicate predicate, @Nullable Data key, boolean includeValue) {
+        calls.checkListener(name, predicate);
+        return super.addEntryListenerInternal(listener, predicate, key, includeValue);
+    }
+
+    @Override
+    public UUID addLocalEntryListenerInternal(
+            Object listener, Predicate predicate, @Nullable Data key, boolean includeValue) {
+        calls.checkListener(name, predicate);
+        return super.addLocalEntryListenerInternal(listener, predicate, key, includeValue);
+    }
 }

@@ -12,6 +12,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A member's {@code IMap} with a Near Cache. It leaves each call on the whole map to a {@link MemberCalls}, which it cannot extend. */
@@ -92,5 +93,17 @@ final class NearCachedMemberCalls<K, V> extends NearCachedMapProxyImpl<K, V> {
     public <R> Iterator<R> iterator(
             int size, int partition, Projection<? super Map.Entry<K, V>, R> projection, Predicate<K, V> predicate) {
         return wholeMap.iterator(size, partition, projection, predicate);
+    }
+
+    @Override
+    protected UUID addEntryListenerInternal(
+            Object listener, Predicate predicate, @Nullable Data key, boolean includeValue) {
+        return wholeMap.addEntryListenerInternal(listener, predicate, key, includeValue);
+    }
+
+    @Override
+    public UUID addLocalEntryListenerInternal(
+            Object listener, Predicate predicate, @Nullable Data key, boolean includeValue) {
+        return wholeMap.addLocalEntryListenerInternal(listener, predicate, key, includeValue);
     }
 }

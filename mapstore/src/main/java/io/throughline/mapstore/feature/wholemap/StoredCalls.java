@@ -6,6 +6,7 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.query.QueryResultSizeLimiter;
+import com.hazelcast.query.Predicate;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationexecutor.impl.PartitionOperationThread;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
@@ -17,6 +18,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.correction.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.store.Feature;
@@ -178,6 +180,17 @@ public final class StoredCalls implements Feature {
         String protection = context.getMapContainer(map.name()).getSplitBrainProtectionName();
         if (protection != null) {
             engine.getSplitBrainProtectionService().ensureNoSplitBrain(protection, SplitBrainProtectionOn.READ);
+        }
+    }
+
+    /**
+     * Refuses a new listener whose predicate does not fit the columns of a user's table, and which would never hear an event.
+     *
+     * @param predicate serialized or not
+     */
+    void checkListener(String name, Object predicate) {
+        if (config.map(name).filter(GridMapConfig::hasUserTable).isPresent()) {
+            TypedPredicates.of(context.getMapContainer(name)).typed(engine.<Predicate<?, ?>>toObject(predicate));
         }
     }
 

@@ -8,14 +8,17 @@ import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.query.impl.getters.Extractors;
-import com.hazelcast.query.impl.predicates.FlatteningVisitor;
 import com.hazelcast.query.impl.predicates.TruePredicate;
-import com.hazelcast.query.impl.predicates.VisitablePredicate;
 import com.hazelcast.spi.impl.NodeEngine;
-import com.hazelcast.spi.properties.ClusterProperty;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.correction.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.LargeIntegers;
+import io.throughline.mapstore.hazelcast.correction.TypedPredicates;
+import io.throughline.mapstore.row.Comparison;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.ComparisonSql;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.ScannedRow;
 import io.throughline.mapstore.table.Selection;
@@ -94,15 +97,37 @@ final class StoredRows {
         return context;
     }
 
-    /**
-     * Returns the predicate that a query applies. Hazelcast's optimizer turns {@code not(a > 1)} into {@code a <= 1}, which differs for an
-     * entry without {@code a} ({@code RuleBasedQueryOptimizer}, 5.7.0). Its other rules serve indexes in memory, and change no result.
-     */
+    /** Returns the predicate that a query applies to the rows. */
     Predicate optimized(Predicate predicate) {
-        String optimizer = context.getNodeEngine().getProperties().getString(ClusterProperty.QUERY_OPTIMIZER_TYPE);
-        return optimizer.equals("RULES") && predicate instanceof VisitablePredicate visitable
-                ? asMember(() -> visitable.accept(new FlatteningVisitor(), null))
-                : predicate;
+        return typed(listed(asMember(() -> GridIndexes.flattened(predicate, context))));
+    }
+
+    /** Lets PostgreSQL make the comparisons that members cannot make. The result can be sent to other members. */
+    Predicate listed(Predicate predicate) {
+        return TypedPredicates.of(context.getMapContainer(table.map())).listed(predicate, this::matchingTexts);
+    }
+
+    /** The result is for this member only. */
+    Predicate typed(Predicate listed) {
+        return TypedPredicates.of(context.getMapContainer(table.map())).typed(listed);
+    }
+
+    /** A table with typed columns is on one shard. */
+    private List<String> matchingTexts(Comparison comparison) {
+        return shardOf(0)
+                .runInTurn(
+                        table.config(),
+                        scans,
+                        connection -> new ComparisonSql(comparison).matchingTexts(connection, table))
+                .orElseThrow(() -> new RefusedException(
+                        ErrorCode.ANSWER_TOO_LARGE,
+                        "predicate on map '" + table.map() + "': the comparison on '"
+                                + comparison.column().field()
+                                + "' matches too many different values of the type "
+                                + comparison.column().type().name() + ". The limit is "
+                                + ComparisonSql.MOST_TEXTS
+                                + ", and less for long values. Ask for a narrower range with between, or use SQL.",
+                        null));
     }
 
     boolean hasInterceptors() {

@@ -71,7 +71,8 @@ final class StoredWrites {
     }
 
     /** Returns the processor's results that are not null. */
-    List<Map.Entry<Data, Data>> execute(EntryProcessor processor, Search search) {
+    List<Map.Entry<Data, Data>> execute(EntryProcessor processor, Search asked) {
+        Search search = new Search(rows.listed(asked.predicate()), asked.partitions(), asked.wantsValues());
         List<Map.Entry<Data, Data>> results = Collections.synchronizedList(new ArrayList<>());
         try (AnswerBudget.Claim claim = budget.open(map)) {
             onAllShards(processor, search, answers -> {
@@ -143,7 +144,8 @@ final class StoredWrites {
 
     /** The predicate is meant for what {@code interceptGet} makes of a row, which only the owner sees. */
     private Search ofRows(Search search) {
-        return rows.hasInterceptors() ? new Search(Predicates.alwaysTrue(), search.partitions(), false) : search;
+        Predicate typed = rows.typed(search.predicate());
+        return new Search(rows.hasInterceptors() ? Predicates.alwaysTrue() : typed, search.partitions(), false);
     }
 
     private CompletableFuture<MapEntries> send(

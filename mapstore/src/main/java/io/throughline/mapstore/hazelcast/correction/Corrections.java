@@ -57,7 +57,9 @@ final class Corrections {
         }
         Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
         // An operation without steps of its own, such as evict, never reaches the store.
-        return hazelcasts == UtilSteps.DIRECT_RUN_STEP ? first : InputCheck.before(first, state);
+        return hazelcasts == UtilSteps.DIRECT_RUN_STEP
+                ? first
+                : InputCheck.before(TypedPredicates.before(first, state), state);
     }
 
     private static @Nullable Route routeOf(State state) {

@@ -1,5 +1,7 @@
 package io.throughline.mapstore.hazelcast.correction;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
@@ -9,6 +11,8 @@ import com.hazelcast.map.impl.MapStoreWrapper;
 import com.hazelcast.map.impl.event.DefaultEntryEventFilteringStrategy;
 import com.hazelcast.map.impl.event.FilteringStrategy;
 import com.hazelcast.map.impl.event.QueryCacheNaturalFilteringStrategy;
+import com.hazelcast.map.impl.query.QueryEventFilter;
+import com.hazelcast.query.Predicate;
 import com.hazelcast.spi.impl.eventservice.EventFilter;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.Set;
@@ -31,6 +35,8 @@ final class TolerantFilters {
 
     private final MapServiceContext context;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final Cache<QueryEventFilter, QueryEventFilter> typedFilters =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     TolerantFilters(MapServiceContext context) {
         this.context = context;
@@ -43,6 +49,11 @@ final class TolerantFilters {
         if (hazelcasts instanceof DefaultEntryEventFilteringStrategy) {
             return new DefaultEntryEventFilteringStrategy(serialization, context) {
                 @Override
+                protected boolean evaluateQueryEventFilter(EventFilter filter, Data key, Object value, String map) {
+                    return super.evaluateQueryEventFilter(typed((QueryEventFilter) filter, map), key, value, map);
+                }
+
+                @Override
                 public int doFilter(
                         EventFilter filter, Data key, Object old, Object value, EntryEventType type, String map) {
                     return tolerate(map, () -> super.doFilter(filter, key, old, value, type, map));
@@ -51,11 +62,28 @@ final class TolerantFilters {
         }
         return new QueryCacheNaturalFilteringStrategy(serialization, context) {
             @Override
+            protected boolean evaluateQueryEventFilter(EventFilter filter, Data key, Object value, String map) {
+                return super.evaluateQueryEventFilter(typed((QueryEventFilter) filter, map), key, value, map);
+            }
+
+            @Override
             public int doFilter(
                     EventFilter filter, Data key, Object old, Object value, EntryEventType type, String map) {
                 return tolerate(map, () -> super.doFilter(filter, key, old, value, type, map));
             }
         };
+    }
+
+    private QueryEventFilter typed(QueryEventFilter filter, @Nullable String map) {
+        TypedPredicates types = map == null ? null : TypedPredicates.of(context.getMapContainer(map));
+        return types == null || types.columns().isEmpty()
+                ? filter
+                : typedFilters.get(
+                        filter,
+                        given -> new QueryEventFilter(
+                                given.getKey(),
+                                types.typed((Predicate<?, ?>) given.getPredicate()),
+                                given.isIncludeValue()));
     }
 
     private int tolerate(@Nullable String map, IntSupplier filter) {

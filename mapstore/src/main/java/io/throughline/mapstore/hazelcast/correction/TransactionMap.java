@@ -20,7 +20,9 @@ import com.hazelcast.transaction.impl.Transaction;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -124,7 +126,7 @@ public final class TransactionMap extends TransactionalMapProxy {
     @Override
     public int size() {
         return mapServiceContext.getQueryEngine(name) instanceof RowQueries queries && queries.readsRows(name)
-                ? keys(Predicates.alwaysTrue()).size()
+                ? matching(Predicates.alwaysTrue(), IterationType.KEY).size()
                 : super.size();
     }
 
@@ -132,35 +134,54 @@ public final class TransactionMap extends TransactionalMapProxy {
     @Override
     @SuppressWarnings("rawtypes") // as Hazelcast declares it
     public Set keySet(com.hazelcast.query.Predicate predicate) {
+        return matching(predicate, IterationType.KEY).keySet().stream()
+                .map(this::toObjectIfNeeded)
+                .collect(Collectors.toSet());
+    }
+
+    /** Hazelcast's own would not compare the transaction's writes by the types of their columns. */
+    @Override
+    @SuppressWarnings("rawtypes") // as Hazelcast declares it
+    public Collection values(com.hazelcast.query.Predicate predicate) {
+        return types().columns().isEmpty()
+                ? super.values(predicate)
+                : matching(predicate, IterationType.ENTRY).values().stream()
+                        .map(this::toObjectIfNeeded)
+                        .collect(Collectors.toList());
+    }
+
+    private TypedPredicates types() {
+        return TypedPredicates.of(mapServiceContext.getMapContainer(name));
+    }
+
+    /** The values are null if only keys are wanted. */
+    private Map<Data, Object> matching(com.hazelcast.query.Predicate<?, ?> predicate, IterationType wanted) {
         Objects.requireNonNull(predicate, "The predicate must not be null.");
         if (predicate instanceof PagingPredicate) {
             throw new IllegalArgumentException("A transaction does not support paging predicates.");
         }
-        return keys(predicate).stream().map(this::toObjectIfNeeded).collect(Collectors.toSet());
-    }
-
-    private Set<Data> keys(com.hazelcast.query.Predicate<?, ?> predicate) {
         if (tx.getState() != Transaction.State.ACTIVE) {
             throw new TransactionNotActiveException("The transaction is not active.");
         }
         Query query = Query.of()
                 .mapName(name)
                 .predicate(predicate)
-                .iterationType(IterationType.KEY)
+                .iterationType(wanted)
                 .build();
         QueryResult committed = mapServiceContext.getQueryEngine(name).execute(query, Target.ALL_NODES);
-        Set<Data> keys = new HashSet<>();
-        committed.forEach(row -> keys.add(row.getKey()));
+        Map<Data, Object> entries = new HashMap<>();
+        committed.forEach(row -> entries.put(row.getKey(), row.getValue()));
         for (Data key : CallHooks.writtenKeys(this)) {
             Object value = get(key);
             if (value != null
-                    && predicate.apply(new CachedQueryEntry<>(ss, key, value, mapServiceContext.getExtractors(name)))) {
-                keys.add(key);
+                    && types().typed(predicate)
+                            .apply(new CachedQueryEntry<>(ss, key, value, mapServiceContext.getExtractors(name)))) {
+                entries.put(key, value);
             } else {
-                keys.remove(key);
+                entries.remove(key);
             }
         }
         incrementOtherOperationsStat();
-        return keys;
+        return entries;
     }
 }

@@ -5,10 +5,12 @@ import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapServiceContext;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.table.Fingerprint;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
@@ -44,6 +46,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
 
         /** Tells whether the values are Compact records of such rows. */
         boolean takesRecords();
+
+        /** Returns the fields of values that queries compare by the types of their columns. */
+        List<Column> typedColumns();
 
         /** Stores a value, and returns what memory has to hold for it. */
         Object storeAndKeep(Object key, Object value);
