@@ -10,4 +10,4 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".intercepted_map TO "${member
 
 -- Members and resilient clients write to users' own tables with these.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".row_guard TO "${member_role}";
-GRANT EXECUTE ON FUNCTION "${schema}".write_each, "${schema}".refuse_new_key, "${schema}".refuse_sequence_value TO "${member_role}";
+GRANT EXECUTE ON FUNCTION "${schema}".write_each, "${schema}".refuse_new_key TO "${member_role}";

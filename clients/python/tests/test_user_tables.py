@@ -230,10 +230,10 @@ def test_a_zone_from_the_environment_is_warned_of(resilient, monkeypatch, caplog
 
 def test_a_write_takes_no_value_from_under_a_sequence(resilient):
     books = resilient.map("books")
-    with pytest.raises(RefusedError, match="column id takes its values from a sequence"):
+    with pytest.raises(RefusedError, match=r"id = 900.*from a sequence"):
         books.put_if_absent("Ulysses", value(id=900))
     assert books.put_if_absent("Ulysses", value()).applied
-    with pytest.raises(RefusedError, match="column id takes its values from a sequence"):
+    with pytest.raises(RefusedError, match=r"id = 900.*from a sequence"):
         books.replace("Ulysses", books.put_if_absent("Ulysses", value()).current, value(id=900))
 
 

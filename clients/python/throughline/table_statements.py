@@ -107,21 +107,21 @@ class TableStatements:
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
         names = ", ".join(_identifier(name) for name in (self._shape.key, *columns))
         key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
-        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([key, *(self._new_value(name) for name in columns)])
-
-    def _new_value(self, column: str) -> str:
-        if column in self._from_sequences:
-            return f"throughline.refuse_sequence_value({_literal(column)}, {_field(column)})"
-        return _field(column)
+        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([key, *(self._sparing_sequence(name) for name in columns)])
 
     def _assignments(self, columns: Sequence[str]) -> str:
         return "SET " + ", ".join(f"{_identifier(name)} = {self._updated_value(name)}" for name in columns)
 
     def _updated_value(self, column: str) -> str:
+        return self._sparing_sequence(column, f" OR {_field(column)} = target.{_identifier(column)}")
+
+    def _sparing_sequence(self, column: str, harmless: str = "") -> str:
         field = _field(column)
-        if column in self._from_sequences:
-            return f"CASE WHEN {field} = target.{_identifier(column)} THEN {field} ELSE {self._new_value(column)} END"
-        return field
+        if column not in self._from_sequences:
+            return field
+        words = _literal(f" together with {column} = ")
+        return f"""CASE WHEN {field} IS NULL{harmless} THEN {field}
+            WHEN throughline.refuse_new_key(concat(source.key, {words}, {field}, ' (leave that field out)')) IS NULL THEN NULL END"""
 
     def _has_row(self, further: str) -> str:
         return f"EXISTS (SELECT FROM {self._table} WHERE {self._key} = batch.key{further} OFFSET 0)"

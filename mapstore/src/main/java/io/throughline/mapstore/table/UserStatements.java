@@ -126,17 +126,26 @@ final class UserStatements {
     }
 
     private static String newValue(Column column) {
-        return column.leftToSequence()
-                ? "throughline.refuse_sequence_value(" + SqlTerms.literal(column.name()) + ", " + field(column) + ")"
-                : field(column);
+        return sparingSequence(column, "");
     }
 
     /** A value from a get has the number that the sequence has given its row, and may be put back. */
     private static String updatedValue(Column column) {
-        return column.leftToSequence()
-                ? "CASE WHEN %1$s = %2$s THEN %1$s ELSE %3$s END"
-                        .formatted(field(column), UserLayout.column(column), newValue(column))
-                : field(column);
+        return sparingSequence(column, " OR " + field(column) + " = " + UserLayout.column(column));
+    }
+
+    /**
+     * Returns a column's field, or raises an error if the column's sequence could later make the same value.
+     *
+     * @param harmless empty, or a further condition that lets the field pass and begins with OR
+     */
+    private static String sparingSequence(Column column, String harmless) {
+        if (!column.leftToSequence()) {
+            return field(column);
+        }
+        return """
+                CASE WHEN %1$s IS NULL%2$s THEN %1$s
+                WHEN throughline.refuse_new_key(concat(source.key, %3$s, %1$s, ' (leave that field out)')) IS NULL THEN NULL END""".formatted(field(column), harmless, SqlTerms.literal(" together with " + column.name() + " = "));
     }
 
     private static String field(Column column) {

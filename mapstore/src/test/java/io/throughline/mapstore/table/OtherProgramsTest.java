@@ -115,7 +115,7 @@ class OtherProgramsTest {
 
         for (String key : Set.of("a", "new")) {
             assertThatThrownBy(() -> map("users").set(key, json("{'id':2}")))
-                    .hasMessageContainingAll("[REFUSED DATABASE_REFUSED]", "column id", "sequence", "allow-inserts");
+                    .hasMessageContainingAll("[REFUSED DATABASE_REFUSED]", "id = 2", "sequence", "allow-inserts");
         }
         assertThat(shop.query("INSERT INTO shop.users (email) VALUES ('b') RETURNING id"))
                 .containsExactly("2");
