@@ -36,6 +36,10 @@ public record TableShape(
         /** Every other type, such as an enum or an interval. Its values travel as PostgreSQL's text for them. */
         OTHER;
 
+        public boolean isWhole() {
+            return this == SMALLINT || this == INTEGER || this == BIGINT;
+        }
+
         /** Returns the format of the keys that a column of this kind has, if it can be a key. */
         public Optional<KeyFormat> keyFormat() {
             return Optional.ofNullable(

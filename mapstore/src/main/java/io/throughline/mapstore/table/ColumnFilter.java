@@ -2,7 +2,6 @@ package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
-import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.table.JsonFilter.Interval;
 import io.throughline.mapstore.table.JsonFilter.OneOf;
 import io.throughline.mapstore.table.JsonFilter.Range;
@@ -75,10 +74,6 @@ record ColumnFilter(Column column) implements JsonIndex {
                         ? Sql.of("false")
                         : Sql.joined(
                                 " OR ", intervals.stream().map(this::within).toList()));
-    }
-
-    static boolean isWhole(Column column) {
-        return column.kind() == Kind.SMALLINT || column.kind() == Kind.INTEGER || column.kind() == Kind.BIGINT;
     }
 
     private Sql within(Interval numbers) {

@@ -79,7 +79,7 @@ public record ComparisonSql(Comparison comparison) implements JsonFilter {
     }
 
     private String argumentType() {
-        if (!ColumnFilter.isWhole(comparison.column())) {
+        if (!comparison.column().kind().isWhole()) {
             return comparison.column().type().quotedName();
         }
         boolean fits = comparison.arguments().stream()

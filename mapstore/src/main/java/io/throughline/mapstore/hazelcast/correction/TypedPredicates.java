@@ -24,6 +24,8 @@ import io.throughline.mapstore.row.Comparison.Judge;
 import io.throughline.mapstore.row.Comparison.Operator;
 import io.throughline.mapstore.row.ComparisonMatcher;
 import io.throughline.mapstore.row.InvalidRowException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -129,12 +131,19 @@ public record TypedPredicates(MapContainer map, List<Column> columns) {
             }
             String attribute = PredicateTrees.attributeOf((AbstractPredicate) leaf);
             Comparison comparison = comparisonOf(attribute, leaf);
-            if (comparison == null || !judges.contains(comparison.judge())) {
+            if (comparison == null || !judges.contains(judgeOf(comparison, leaf))) {
                 return leaf;
             }
             Predicate replaced = replacement.apply(attribute, comparison);
             return leaf instanceof NotEqualPredicate ? new NotPredicate(replaced) : replaced;
         });
+    }
+
+    /** For Hazelcast, no whole number equals a {@code BigDecimal} or a {@code BigInteger}. */
+    private static Judge judgeOf(Comparison comparison, Predicate leaf) {
+        boolean big = Arrays.stream(argumentsOf(leaf))
+                .anyMatch(argument -> argument instanceof BigDecimal || argument instanceof BigInteger);
+        return big && comparison.column().kind().isWhole() ? Judge.MEMBER : comparison.judge();
     }
 
     /** Returns null if the attribute is neither a column nor an element of one. The user's own extractor comes before a column. */
