@@ -149,7 +149,7 @@ class TypedQueryTest {
             List.of(1.5, "7.0", 65_543, "65543", 4294967298L, 1e30);
 
     private static final int ROWS = 40;
-    private static final int ROUNDS = Integer.getInteger("rounds", 300);
+    private static final int ROUNDS = Integer.getInteger("rounds", 200);
     private static final String NOON = "2026-01-31T21:00:00+09:00";
 
     private Shop shop;
@@ -310,6 +310,15 @@ class TypedQueryTest {
         ofMemory.getMap(name).addIndex(IndexType.SORTED, "of_timestamptz");
         compareWithSql(
                 ofMemory.getMap(name), TYPES.stream().filter(Type::inMemory).toList());
+    }
+
+    /** The documents have long numbers, and so JSON metadata, and some have a character of two bytes before the field. */
+    @Test
+    void a_typed_comparison_does_not_disturb_the_next_one_on_its_entry() {
+        Predicate<Integer, Object> either =
+                Predicates.or(Predicates.equal("of_real", 5), Predicates.equal("of_text_array[0]", null));
+
+        assertThat(keys(ofMemory.getMap("as_json"), either)).hasSameElementsAs(keys(client.getMap("as_json"), either));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.query.impl.getters.MultiResult;
@@ -10,7 +11,7 @@ import io.throughline.mapstore.row.InvalidRowException;
 import java.util.Map;
 
 /** Stands in for one of Hazelcast's comparisons, inside one member. It is never serialized. */
-public record TypedComparison(String map, String attribute, ComparisonMatcher matcher)
+public record TypedComparison(MapContainer map, String attribute, ComparisonMatcher matcher)
         implements Predicate<Object, Object> {
 
     @Override
@@ -19,7 +20,11 @@ public record TypedComparison(String map, String attribute, ComparisonMatcher ma
         try {
             Data value = entry.getValueData();
             if (value != null && value.isJson()) {
-                return matcher.matchesDocument(((HazelcastJsonValue) entry.getValue()).getValue());
+                // After getValue(), the entry would read the byte offsets of its JSON metadata as offsets of
+                // characters.
+                HazelcastJsonValue document =
+                        (HazelcastJsonValue) map.getMapServiceContext().toObject(value);
+                return matcher.matchesDocument(document.getValue());
             }
             Object field = entry.getAttributeValue(attribute);
             if (!(field instanceof MultiResult<?> elements)) {
@@ -33,7 +38,8 @@ public record TypedComparison(String map, String attribute, ComparisonMatcher ma
             return false;
         } catch (InvalidRowException unfit) {
             throw TypedPredicates.refusal(
-                    map, "in an entry, " + unfit.fault() + ". If the column has a new type, restart the members");
+                    map.getName(),
+                    "in an entry, " + unfit.fault() + ". If the column has a new type, restart the members");
         }
     }
 }

@@ -94,7 +94,7 @@ public record TypedPredicates(MapContainer map, List<Column> columns) {
     public <K, V> Predicate<K, V> typed(Predicate<K, V> predicate) {
         return replace(predicate, Set.of(Judge.MEMBER, Judge.POSTGRES), (attribute, comparison) -> {
             try {
-                return new TypedComparison(map.getName(), attribute, new ComparisonMatcher(comparison));
+                return new TypedComparison(map, attribute, new ComparisonMatcher(comparison));
             } catch (InvalidRowException unfit) {
                 throw refusal(map.getName(), unfit.fault());
             }
