@@ -324,9 +324,8 @@ class ExistingPostgresTest {
         try (Connection admin = DriverManager.getConnection(
                         "jdbc:postgresql://" + server.address() + "/shop", "admin", password);
                 Statement statement = admin.createStatement()) {
-            for (String sql : said.lines().filter(line -> line.endsWith(";")).toList()) {
-                statement.execute(sql);
-            }
+            statement.execute(String.join(
+                    "\n", said.lines().filter(line -> line.startsWith("    ")).toList()));
         }
 
         assertThat(server.one(GRID_ROLES)).isEqualTo("0");
