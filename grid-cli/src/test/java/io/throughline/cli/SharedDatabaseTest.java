@@ -263,11 +263,11 @@ class SharedDatabaseTest {
             newer.execute(
                     database,
                     "DROP TABLE throughline.intercepted_map",
-                    "DROP FUNCTION IF EXISTS throughline.refuse_sequence_value",
-                    "DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 7");
+                    "DROP FUNCTION IF EXISTS throughline.write_each",
+                    "DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 6");
         }
         Throughline.open(grid.throughlineYaml()).close();
-        assertThat(newer.one("published", "SELECT to_regproc('throughline.refuse_sequence_value') IS NOT NULL"))
+        assertThat(newer.one("published", "SELECT to_regproc('throughline.write_each') IS NOT NULL"))
                 .isEqualTo("t");
         assertThatThrownBy(() -> Throughline.migrate(grid.throughlineYaml(), null))
                 .hasMessageContaining("intercepted_map");
