@@ -7,6 +7,7 @@ from throughline.member_answer import Kind, MemberAnswer
 ANSWERS = {
     "[REFUSED VALUE_TOO_LARGE] put of key 'a'": Kind.REFUSED,
     "[REFUSED NOT_REPLICATED] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
+    "[REFUSED MAP_OUT_OF_SERVICE] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED OVERLOADED] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED SHARD_UNAVAILABLE] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,
     "[REFUSED DATABASE_REFUSED] put of key 'a'": Kind.REFUSED_BY_THIS_MEMBER,

@@ -23,6 +23,7 @@ class MemberAnswerTest {
         "[REFUSED VALUE_TOO_LARGE] put of key 'k': …, REFUSED",
         "[REFUSED SHARD_UNAVAILABLE] put of key 'k': …, REFUSED_BY_THIS_MEMBER",
         "[REFUSED NOT_REPLICATED] put of key 'k': …, REFUSED_BY_THIS_MEMBER",
+        "[REFUSED MAP_OUT_OF_SERVICE] put of key 'k': …, REFUSED_BY_THIS_MEMBER",
         "[REFUSED OVERLOADED] put of key 'k': …, REFUSED_BY_THIS_MEMBER",
         "[UNKNOWN NOT_REPLICATED] put of key 'k': …, ASK_THE_SHARD",
         "[UNKNOWN WRITE_TIMEOUT] put of key 'k': …, ASK_THE_SHARD",

@@ -25,6 +25,7 @@ public final class TableWatch implements AutoCloseable {
     private final GridConfig config;
     private final MemberTables tables;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean started;
 
     private TableWatch(GridConfig config) {
         this.config = config;
@@ -46,8 +47,10 @@ public final class TableWatch implements AutoCloseable {
         return tables;
     }
 
-    /** Begins to repeat the checks in the background. */
+    /** Logs the maps that are out of service, and begins to repeat their checks in the background. */
     public void start() {
+        started = true;
+        tables.outages().forEach(TableWatch::logOutage);
         for (ShardConfig shard : config.shards()) {
             if (hasOutage(shard)) {
                 Thread thread = new Thread(() -> repeat(shard), "throughline-" + shard.name() + "-tables");
@@ -125,9 +128,13 @@ public final class TableWatch implements AutoCloseable {
     private void explain(ShardConfig shard, String map, List<String> faults) {
         // Clients read only the first line of an error.
         String reason = shard.name() + ": " + String.join(". ", faults).replaceAll("\\s*\\R\\s*", " ");
-        if (tables.explain(map, reason)) {
-            log.error("Map {} is out of service until this is corrected: {}", map, reason);
+        if (tables.explain(map, reason) && started) {
+            logOutage(map, reason);
         }
+    }
+
+    private static void logOutage(String map, String reason) {
+        log.error("Map {} is out of service until this is corrected: {}", map, reason);
     }
 
     @Override

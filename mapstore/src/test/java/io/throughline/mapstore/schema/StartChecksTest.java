@@ -72,7 +72,9 @@ class StartChecksTest {
 
     @Test
     void a_new_partition_needs_no_grant() {
-        GridConfig config = with(Shop.map("orders", "outside-writes: seen-at-once"));
+        GridConfig config = database.config(yaml().replace("kv: {", "kv: {outside-writes: seen-at-once, ")
+                + Shop.map("orders", "outside-writes: seen-at-once"));
+        assertThat(doctor(config, "triggers")).contains("\"kv\".entries lacks", "lacks the triggers throughline_row");
         SchemaMigration.migrate(config);
         shop.execute("""
                 CREATE TABLE shop.orders_2 PARTITION OF shop.orders FOR VALUES IN (2);
