@@ -7,8 +7,11 @@ import io.throughline.cli.folder.GridState.Phase;
 import io.throughline.cli.local.ClusterName;
 import io.throughline.cli.local.GridParts;
 import io.throughline.cli.local.GridStart;
+import io.throughline.cli.local.GridWatch;
+import io.throughline.cli.local.RestartListener;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.LocalShards;
+import io.throughline.localpostgres.Progress;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -79,6 +82,11 @@ public final class LocalGrid implements AutoCloseable {
         MemberProcess member = parts.members().restart(name);
         remember();
         return member;
+    }
+
+    /** Lets {@code ./grid restart} reach this grid. */
+    public RestartListener listenForRestarts(GridWatch watch, Progress progress) {
+        return new RestartListener(parts, watch, progress);
     }
 
     /** For clients that connect to every member. */

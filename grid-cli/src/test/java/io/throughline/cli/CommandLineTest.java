@@ -4,6 +4,8 @@ import static io.throughline.cli.fixture.InProcess.grid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.fixture.Result;
+import io.throughline.cli.folder.FolderLock;
+import io.throughline.cli.folder.GridDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +98,7 @@ class CommandLineTest {
         for (String[] command : new String[][] {
             {"status"},
             {"down"},
+            {"restart"},
             {"destroy", "--yes"},
             {"put", "kv", "a", "b"},
             {"get", "kv", "a"},
@@ -113,6 +116,25 @@ class CommandLineTest {
                     .contains("./grid up");
         }
         assertThat(folder.resolve("grid")).doesNotExist();
+    }
+
+    @Test
+    void a_restart_is_refused_if_the_holder_of_the_folder_takes_no_requests_as_in_earlier_releases()
+            throws IOException {
+        String state = "{\"format\":1,\"phase\":\"%s\",\"upPid\":"
+                + ProcessHandle.current().pid() + "}";
+        gridJson(state.formatted("running"));
+        assertThat(grid("restart", "--dir", dir()).expect(ExitCode.NOT_RUNNING).err())
+                .contains("No './grid up' runs");
+
+        FolderLock up = FolderLock.take(GridDirectory.at(Path.of(dir())));
+        try (up) {
+            assertThat(grid("restart", "--dir", dir()).expect(ExitCode.FAILED).err())
+                    .contains("earlier release", "./grid down");
+            gridJson(state.formatted("starting"));
+            assertThat(grid("restart", "--dir", dir()).expect(ExitCode.BUSY).err())
+                    .contains("is starting");
+        }
     }
 
     @Test

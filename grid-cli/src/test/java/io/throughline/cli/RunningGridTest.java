@@ -12,6 +12,7 @@ import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.local.RestartOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,9 @@ class RunningGridTest {
         Set<String> printed = fields(InProcess.grid("size", "--json").json())
                 .map("size"::concat)
                 .collect(Collectors.toCollection(TreeSet::new));
+        // The shared grid must not restart. WholeVisitTest checks that the command prints this document.
+        fields(new RestartOutcome(ExitCode.DONE, List.of(), List.of(), List.of()).toJson())
+                .forEach(field -> printed.add("restart" + field));
         for (String command : List.of(
                 "put kv field 1",
                 "get kv field",

@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             UpCommand.class,
+            RestartCommand.class,
             DownCommand.class,
             DestroyCommand.class,
             StatusCommand.class,

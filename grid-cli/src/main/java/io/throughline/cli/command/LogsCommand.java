@@ -8,6 +8,7 @@ import io.throughline.cli.folder.GridState;
 import io.throughline.cli.terminal.FileTail;
 import io.throughline.cli.terminal.Screen;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -98,6 +99,10 @@ final class LogsCommand implements Callable<Integer> {
         state.members()
                 .forEach(member ->
                         logs.put(member.name(), directory.member(member.name()).resolve("member.log")));
+        Path spare = directory.member(GridDirectory.SPARE).resolve("member.log");
+        if (Files.exists(spare)) {
+            logs.put(GridDirectory.SPARE, spare);
+        }
         state.shards().forEach(shard -> shard.nodes().forEach(node -> logs.put(node.name(), node.log())));
         return logs;
     }

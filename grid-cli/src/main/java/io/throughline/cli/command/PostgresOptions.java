@@ -3,10 +3,12 @@ package io.throughline.cli.command;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.LocalGridConfig;
+import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.ExistingPostgres;
 import io.throughline.cli.local.PostgresRequest;
 import io.throughline.cli.terminal.Prompt;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
@@ -35,8 +37,8 @@ final class PostgresOptions {
             names = "--table",
             paramLabel = "NAME",
             description =
-                    "With --postgres: put a map in front of this table of yours, such as customers or sales.orders."
-                            + " The map has the table's name, its keys are the primary key, and its values are the rows as JSON. Repeat the option for further tables.")
+                    "With --postgres, or on a grid that was made with it: put a map in front of this table of yours, such as customers or sales.orders."
+                            + " The map has the table's name, with the schema if that name is taken. Its keys are the primary key, and its values are the rows as JSON. Repeat the option for further tables.")
     private List<String> tables = List.of();
 
     @Option(
@@ -50,7 +52,7 @@ final class PostgresOptions {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "With --postgres: a file with the administrator's password, which is never stored."
+            description = "With --postgres or --table: a file with the administrator's password, which is never stored."
                     + " Default: the password in the URL, then PGPASSWORD, then a prompt.")
     private @Nullable Path passwordFile;
 
@@ -60,7 +62,7 @@ final class PostgresOptions {
                     + " new passwords.")
     private boolean resetPasswords;
 
-    @Option(names = "--yes", description = "With --postgres: make the changes without asking.")
+    @Option(names = "--yes", description = "With --postgres or --table: make the changes without asking.")
     private boolean yes;
 
     @Option(
@@ -73,6 +75,28 @@ final class PostgresOptions {
         return !urls.isEmpty();
     }
 
+    List<String> tables() {
+        return tables;
+    }
+
+    boolean subscribersReady() {
+        return subscribersReady;
+    }
+
+    boolean addsTablesTo(GridDirectory directory) {
+        return !tables.isEmpty() && Files.exists(directory.postgresUrls());
+    }
+
+    /** Returns the given URLs, or else the remembered ones. It refuses options that contradict the prepared grid in the folder. */
+    List<PostgresUrl> urlsOf(GridDirectory directory, List<PostgresUrl> remembered) {
+        List<PostgresUrl> shards =
+                given() ? urls.stream().map(PostgresOptions::parse).toList() : remembered;
+        int members = LocalGridConfig.in(directory.path()).members();
+        new ExistingPostgres(directory, new PostgresRequest(shards, durability, resetPasswords, List.of()), members)
+                .isPrepared();
+        return shards;
+    }
+
     /**
      * Prepares the folder and the servers, if that is asked for and not yet done.
      *
@@ -80,17 +104,23 @@ final class PostgresOptions {
      */
     boolean prepare(LocalGridConfig config, boolean anyMap, Screen screen) {
         if (!given()) {
+            if (!tables.isEmpty() && LocalShards.areIn(config.directory().postgres())) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--table is for a grid that was made with --postgres. For a table on this grid's own servers, add its map to "
+                                + config.directory().throughlineYaml() + ", and run './grid restart'.");
+            }
             if (durability != null || passwordFile != null || resetPasswords || !tables.isEmpty()) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
                         "--table, --durability, --password-file and --reset-passwords need --postgres.");
             }
-            migrateIfSubscribersAreReady(config);
+            migrateIfSubscribersAreReady(config.directory());
             return true;
         }
         List<PostgresUrl> parsed = urls.stream().map(PostgresOptions::parse).toList();
         if (servers(config, parsed).isPrepared()) {
-            migrateIfSubscribersAreReady(config);
+            migrateIfSubscribersAreReady(config.directory());
             return true;
         }
         ExistingPostgres servers = servers(
@@ -109,17 +139,17 @@ final class PostgresOptions {
         return true;
     }
 
-    private void migrateIfSubscribersAreReady(LocalGridConfig config) {
+    void migrateIfSubscribersAreReady(GridDirectory directory) {
         if (!subscribersReady) {
             return;
         }
-        if (!Files.exists(config.directory().postgresUrls())) {
+        if (!Files.exists(directory.postgresUrls())) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--subscribers-ready needs --postgres, or a grid that was made with it."
                             + " For another grid, use 'grid-member migrate --subscribers-ready'.");
         }
-        ExistingPostgres.migrateForReadySubscribers(config.directory());
+        ExistingPostgres.migrateForReadySubscribers(directory);
     }
 
     /** Other users of this machine can read a process's arguments for as long as it runs. */
@@ -140,7 +170,7 @@ final class PostgresOptions {
         }
     }
 
-    private PostgresUrl withPassword(PostgresUrl url, Screen screen) {
+    PostgresUrl withPassword(PostgresUrl url, Screen screen) {
         if (passwordFile != null) {
             try {
                 return url.withPassword(PasswordFile.read(passwordFile));
@@ -182,7 +212,7 @@ final class PostgresOptions {
         }
     }
 
-    private boolean agreed(Screen screen) {
+    boolean agreed(Screen screen) {
         if (yes) {
             return true;
         }

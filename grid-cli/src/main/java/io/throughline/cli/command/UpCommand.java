@@ -9,12 +9,14 @@ import io.throughline.cli.RunningGrid;
 import io.throughline.cli.local.ClusterName;
 import io.throughline.cli.local.GridFiles;
 import io.throughline.cli.local.GridWatch;
+import io.throughline.cli.local.RestartListener;
 import io.throughline.cli.local.StopRequest;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.localpostgres.FailoverWatch;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.member.init.AnyMap;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,8 @@ import picocli.CommandLine.Spec;
             "  ./grid up --postgres postgresql://admin@db.example.com/shop",
             "                                          start members in front of that database",
             "  ./grid up --postgres postgresql://admin@db.example.com/shop --table customers",
-            "                                          serve that table as the map customers"
+            "                                          serve that table as the map customers",
+            "  ./grid up --table sales.orders          add a table to that grid, also while it runs"
         })
 final class UpCommand implements Callable<Integer> {
 
@@ -90,7 +93,12 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() {
         Screen screen = Screen.of(spec.commandLine());
         LocalGridConfig config = config();
-        if (!postgres.prepare(config, anyMap, screen)) {
+        if (postgres.addsTablesTo(config.directory())) {
+            OptionalInt ended = new TableDialogue(config.directory(), postgres, screen).run(changesStart(config));
+            if (ended.isPresent()) {
+                return ended.getAsInt();
+            }
+        } else if (!postgres.prepare(config, anyMap, screen)) {
             return ExitCode.NO.status();
         }
         if (anyMap) {
@@ -120,6 +128,13 @@ final class UpCommand implements Callable<Integer> {
         return ended.status();
     }
 
+    private boolean changesStart(LocalGridConfig config) {
+        return anyMap
+                || spec.commandLine().getParseResult().hasMatchedOption("--heap")
+                || config.members()
+                        != LocalGridConfig.in(config.directory().path()).members();
+    }
+
     private static void serve(LocalGridConfig config, Screen screen, StopRequest stop) {
         UpProgress progress = new UpProgress(screen);
         try (LocalGrid running = LocalGrid.start(config.withProgress(progress), stop::isMade)) {
@@ -128,6 +143,7 @@ final class UpCommand implements Callable<Integer> {
                     : running.shards().watch();
             GridWatch watch = new GridWatch(running, progress);
             try {
+                RestartListener restarts = running.listenForRestarts(watch, progress);
                 progress.ready();
                 if (failovers == null) {
                     screen.printRaw("A write is acknowledged when "
@@ -142,7 +158,7 @@ final class UpCommand implements Callable<Integer> {
                                 firstUserTable(running))
                         .print(screen);
                 screen.printRaw(LAST_LINE);
-                stop.await();
+                restarts.serveUntil(stop);
                 screen.print("Stopping …");
             } finally {
                 watch.close();

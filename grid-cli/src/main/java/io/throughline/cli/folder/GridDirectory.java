@@ -2,6 +2,7 @@ package io.throughline.cli.folder;
 
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.localmembers.MemberState;
 import io.throughline.localpostgres.LocalShards;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  * @param path absolute
  */
 public record GridDirectory(Path path) {
+
+    /** The name of the member that joins a small grid during a restart. */
+    public static final String SPARE = "spare";
 
     private static final Set<String> OURS = Set.of(
             "config",
@@ -82,6 +86,15 @@ public record GridDirectory(Path path) {
     /** The log and the state of one member. */
     public Path member(String name) {
         return path.resolve("members").resolve(name);
+    }
+
+    /** The {@code host:port} of the spare member, while one is in the cluster. */
+    public Optional<String> spareAddress() {
+        return MemberState.read(member(SPARE).resolve("state.json"))
+                .filter(spare -> ProcessHandle.of(spare.pid()).isPresent()
+                        && MemberProcesses.of(this).containsKey(SPARE))
+                .map(MemberState::member)
+                .filter(address -> !address.isEmpty());
     }
 
     public Path stateFile() {
@@ -153,7 +166,7 @@ public record GridDirectory(Path path) {
             throw new CommandFailed(
                     exitCode,
                     path
-                            + " is the configuration of a grid that './grid up' did not make, so up, down, logs and destroy"
+                            + " is the configuration of a grid that './grid up' did not make, so up, restart, down, logs and destroy"
                             + " don't apply to it. 'grid-member --config " + path + "' starts a member of that grid.");
         }
     }

@@ -168,7 +168,7 @@ public final class GridFiles {
     }
 
     /** At once: a start that is killed, or loses its power, must not lose the maps that a user has written. */
-    private static void replace(Path file, String text) throws IOException {
+    static void replace(Path file, String text) throws IOException {
         Path place = Files.exists(file) ? file.toRealPath() : file;
         Path draft = place.resolveSibling(place.getFileName() + ".new");
         Files.writeString(
@@ -199,7 +199,7 @@ public final class GridFiles {
     }
 
     /** With the encodings and line ends that members read it with, whichever editor has saved it. */
-    private static String decoded(Path file) throws IOException {
+    static String decoded(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         boolean utf16 = bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFE + 0xFF;
         try {

@@ -7,6 +7,7 @@ import io.throughline.cli.folder.GridState.Phase;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Shard;
 import io.throughline.localpostgres.internal.PortClaims;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,19 @@ public record GridParts(
         @Nullable LocalShards shards,
         RunningMembers members) {
 
+    /** Writes the addresses into the configuration, and returns the file with which the schema is migrated. */
+    Path renewFiles() {
+        GridFiles files = new GridFiles(directory);
+        if (shards == null) {
+            files.writeMembers(members.addresses());
+            return directory.throughlineYaml();
+        }
+        files.write(shards, members.addresses());
+        return files.migrationYaml();
+    }
+
     /** Writes grid.json if it isn't what it says already. */
-    public void remember(Phase phase) {
+    public synchronized void remember(Phase phase) {
         List<GridState.Shard> nodes = shards == null ? List.of() : nodes(shards.shards());
         GridState state = new GridState(phase, ProcessHandle.current().pid(), members.states(), nodes);
         if (!directory.state().filter(state::equals).isPresent()) {

@@ -16,6 +16,7 @@ import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.config.GridConfig;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,15 +99,9 @@ public final class GridStart {
     }
 
     private GridParts start(GridParts parts) {
-        GridFiles files = new GridFiles(directory);
-        LocalShards shards = parts.shards();
-        if (shards == null) {
-            files.writeMembers(parts.members().addresses());
-        } else {
-            files.write(shards, parts.members().addresses());
-        }
+        Path withOwner = parts.renewFiles();
         parts.remember(Phase.STARTING);
-        migrate(shards == null ? directory.throughlineYaml() : files.migrationYaml());
+        parts.members().runWith(SharedSettings.of(migrate(withOwner), ClusterName.of(directory)));
         undo.push(parts.members()::stopAll);
         startMembers(parts.members());
         parts.remember(Phase.RUNNING);
@@ -151,13 +146,14 @@ public final class GridStart {
         return ports;
     }
 
-    private void migrate(Path settings) {
+    private GridConfig migrate(Path settings) {
         goOn();
         tell("", "bringing the schema up to date");
         try (Throughline opened = Throughline.open(settings)) {
             opened.mapsOutOfService()
                     .forEach((map, reason) ->
                             tell("", "map " + map + " has a problem, and the grid starts nevertheless: " + reason));
+            return opened.config();
         }
     }
 

@@ -4,7 +4,9 @@ import io.throughline.cli.LocalGrid;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Progress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,7 @@ public final class GridWatch implements AutoCloseable {
     private final LocalGrid grid;
     private final Progress progress;
     private final Map<String, MemberWatch> watches = new HashMap<>();
+    private final Set<String> ignored = new HashSet<>();
     private int looks;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "grid-watch");
@@ -35,9 +38,21 @@ public final class GridWatch implements AutoCloseable {
                 clock.scheduleWithFixedDelay(this::poll, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void poll() {
+    /** Leaves this member to the caller until {@link #resume}. */
+    synchronized void ignore(String member) {
+        ignored.add(member);
+        watches.remove(member);
+    }
+
+    synchronized void resume(String member) {
+        ignored.remove(member);
+    }
+
+    private synchronized void poll() {
         try {
-            grid.members().forEach(this::poll);
+            grid.members().stream()
+                    .filter(member -> !ignored.contains(member.name()))
+                    .forEach(this::poll);
             if (++looks % LOOKS_BETWEEN_MEMORIES == 0) {
                 grid.remember();
             }

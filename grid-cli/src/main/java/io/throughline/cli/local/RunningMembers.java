@@ -3,17 +3,23 @@ package io.throughline.cli.local;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.LocalGridConfig;
+import io.throughline.cli.client.MemberHealth;
+import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.localmembers.MemberNotReadyException;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localmembers.MemberState;
+import io.throughline.localpostgres.Progress;
 import io.throughline.mapstore.internal.JvmFlags;
+import io.throughline.member.pages.MemberPages;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
@@ -22,6 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The members' processes, each with an address that it keeps when it is started again. Thread-safe. */
 public final class RunningMembers {
@@ -35,6 +42,10 @@ public final class RunningMembers {
     private static final List<String> QUICK_COMPILER =
             List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=0.3");
 
+    /** The member on port 5701 has its page on 15701. Outgoing connections get higher ports, so they never take it. */
+    private static final int HEALTH_PORTS = 15_000;
+
+    private static final int FIRST_SPARE_PORT = 5_900;
     private static final Duration LOOK_FOR = Duration.ofSeconds(1);
     private static final long LOOK_EVERY_NANOS = 20_000_000L;
     private static final int MOST_RESTARTS = 3;
@@ -51,6 +62,9 @@ public final class RunningMembers {
     private final List<String> addresses;
     private final Map<Integer, MemberProcess> processes = new ConcurrentSkipListMap<>();
     private final Map<Integer, Integer> restarts = new ConcurrentSkipListMap<>();
+    private final SteadyPorts otherPorts = new SteadyPorts();
+    private volatile @Nullable MemberProcess spare;
+    private volatile SharedSettings settings = SharedSettings.NONE;
 
     RunningMembers(LocalGridConfig config, List<Integer> ports) {
         this.config = config;
@@ -160,7 +174,7 @@ public final class RunningMembers {
     }
 
     /** It has said what is wrong, and that a start doesn't change. */
-    private static boolean wouldEndAgain(MemberNotReadyException end) {
+    static boolean wouldEndAgain(MemberNotReadyException end) {
         return REFUSALS.contains(end.exitStatus().orElse(0));
     }
 
@@ -189,12 +203,22 @@ public final class RunningMembers {
     }
 
     private MemberProcess start(int index) {
-        String name = PREFIX + (index + 1);
+        MemberProcessBuilder builder = builder(PREFIX + (index + 1), ports.get(index));
+        config.site().furnish(index + 1, builder);
+        MemberProcess member = builder.start();
+        processes.put(index, member);
+        return member;
+    }
+
+    private MemberProcessBuilder builder(String name, int port) {
+        Optional<String> spareAddress = spare().filter(MemberProcess::hasJoined).map(MemberProcess::address);
         MemberProcessBuilder builder = MemberProcess.builder(config.directory().config())
                 .name(name)
                 .home(config.directory().member(name))
-                .port(ports.get(index))
-                .members(addresses)
+                .port(port)
+                .healthPort(otherPorts.take("health of " + name, HEALTH_PORTS + port % 1_000))
+                .members(
+                        Stream.concat(addresses.stream(), spareAddress.stream()).toList())
                 .heap(config.heap());
         JvmFlags.sharingCores(ports.size()).forEach(builder::jvmOption);
         compiler(Runtime.getRuntime().availableProcessors(), ports.size(), config.jvmOptions())
@@ -207,10 +231,59 @@ public final class RunningMembers {
         if (config.directory().usesExistingPostgres()) {
             builder.environment("PGPASSWORD", ""); // It may be the administrator's.
         }
-        config.site().furnish(index + 1, builder);
-        MemberProcess member = builder.start();
-        processes.put(index, member);
-        return member;
+        return builder;
+    }
+
+    /** Starts one more member, which is not among {@link #all} and which nobody starts again. */
+    MemberProcess startSpare() {
+        MemberProcess started = builder(GridDirectory.SPARE, otherPorts.take(GridDirectory.SPARE, FIRST_SPARE_PORT))
+                .start();
+        spare = started;
+        return started;
+    }
+
+    Optional<MemberProcess> spare() {
+        return Optional.ofNullable(spare).filter(MemberProcess::isAlive);
+    }
+
+    void stopSpare(Progress progress) {
+        spare().ifPresent(member -> {
+            progress.step(member.name(), "handing its partitions over, and leaving");
+            member.close();
+        });
+    }
+
+    void stopSpareIfAllAreReady(Progress progress) {
+        if (spare().isPresent() && whyNotReady(all()).isEmpty()) {
+            stopSpare(progress);
+        }
+    }
+
+    /** Asks each member once, and returns the first reason. */
+    static Optional<String> whyNotReady(List<MemberProcess> members) {
+        for (MemberProcess member : members) {
+            MemberHealth health = member.state()
+                    .filter(state -> member.isAlive())
+                    .map(state -> MemberHealth.of(MemberPages.at(URI.create(state.health()))))
+                    .orElseGet(() -> MemberHealth.notReady("it does not run"));
+            if (!health.ready()) {
+                return Optional.of(member.name() + " is not ready: " + health.reason());
+            }
+        }
+        return Optional.empty();
+    }
+
+    Duration startTimeout() {
+        return config.startTimeout();
+    }
+
+    /** What the members were started with. */
+    SharedSettings settings() {
+        return settings;
+    }
+
+    void runWith(SharedSettings next) {
+        settings = next;
     }
 
     /** Whoever chooses the compilers gets their own thresholds: the scaling would have the second one go by fewer calls too. */
@@ -238,6 +311,8 @@ public final class RunningMembers {
 
     /** One after the other, so that each hands over to those that stay. */
     void stopAll() {
+        spare().ifPresent(MemberProcess::close);
         all().forEach(MemberProcess::close);
+        otherPorts.close();
     }
 }

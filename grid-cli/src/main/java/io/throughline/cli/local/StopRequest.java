@@ -72,15 +72,6 @@ public final class StopRequest {
         return made.getCount() == 0;
     }
 
-    /** Returns once it is made. */
-    public void await() {
-        try {
-            made.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** The command has ended, asked or not. */
     public void answer(ExitCode exitCode) {
         answer.set(exitCode);

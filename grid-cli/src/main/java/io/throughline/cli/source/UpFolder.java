@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The folder of {@code ./grid up}. Its members run on this machine, so their health ports and process ids are at hand. */
@@ -35,7 +36,8 @@ record UpFolder(GridDirectory directory, GridState state) implements GridSource 
 
     @Override
     public List<String> memberAddresses() {
-        return state.memberAddresses();
+        return Stream.concat(state.memberAddresses().stream(), directory.spareAddress().stream())
+                .toList();
     }
 
     @Override

@@ -25,6 +25,11 @@ public final class Screen {
                 command.getOut(), command.getErr(), command.getColorScheme().ansi());
     }
 
+    /** Returns a screen that sends everything to standard error. */
+    public Screen aside() {
+        return new Screen(err, err, ansi);
+    }
+
     /** One line; {@code @|bold …|@} and {@code @|green …|@} are picocli's markup. */
     public void print(String markup) {
         out.println(ansi.string(markup));

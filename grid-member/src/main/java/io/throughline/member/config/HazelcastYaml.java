@@ -27,6 +27,7 @@ public final class HazelcastYaml {
     private static final Pattern MEMBER_LIST =
             Pattern.compile("(?<key>(?:member-list|cluster-members):\\n)(?<items>(?: +- [\\d.:]+\\n)+)");
     private static final Pattern THROUGHLINE_YAML = Pattern.compile("(?<=throughline\\.config: )\\S+");
+    private static final Pattern VIOLATION = Pattern.compile("(.+)\\R +instance location: #/(.+)");
 
     private HazelcastYaml() {}
 
@@ -112,10 +113,21 @@ public final class HazelcastYaml {
     /** Hazelcast says "invalid" and leaves line and key to the cause. */
     private static String messages(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .map(Throwable::getMessage)
-                .filter(Objects::nonNull)
+                .filter(cause -> cause.getMessage() != null)
+                .map(HazelcastYaml::withViolations)
                 .distinct()
                 .collect(Collectors.joining(": "));
+    }
+
+    /** Hazelcast's message only counts the violations of its schema. The exception's text lists them, each with its place. */
+    private static String withViolations(Throwable failure) {
+        String listed = VIOLATION
+                .matcher(failure.toString())
+                .results()
+                .filter(found -> !found.group(1).endsWith("violations found"))
+                .map(found -> found.group(1).strip() + " at " + found.group(2))
+                .collect(Collectors.joining("; "));
+        return listed.isEmpty() ? String.valueOf(failure.getMessage()) : listed;
     }
 
     private static void apply(MemberSettings settings, NetworkConfig network) {

@@ -153,17 +153,13 @@ public record ConfigFolder(Path path) {
      * written. The map is named like the table, and takes the place of a sample map of that name.
      */
     public void addTable(String table) throws IOException {
-        String name = table.replaceFirst("^(\"[^\"]*\"|[^\".]*)\\.", "").replace("\"", "");
-        String map = "  %s: {table: %s, value-format: json, shard: shard-1}\n".formatted(quoted(name), quoted(table));
-        Files.writeString(
-                throughlineYaml(),
-                Files.readString(throughlineYaml())
-                                .replaceFirst(
-                                        "(?m)^  " + Pattern.quote(name) + ":\\n    value-format.*\\n(    .*\\n)*", "")
-                        + map);
+        String sample = "(?m)^  " + Pattern.quote(TableArgument.of(table).plainName())
+                + ":\\n    value-format.*\\n(    .*\\n)*";
+        MapsText text = new MapsText(Files.readString(throughlineYaml()).replaceFirst(sample, ""));
+        Files.writeString(throughlineYaml(), text.withTable(table, "shard-1").yaml());
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
 

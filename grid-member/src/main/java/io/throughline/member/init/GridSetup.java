@@ -41,10 +41,17 @@ public final class GridSetup {
     public record Problems(List<String> faults, List<String> notPermitted) {}
 
     private final ConfigFolder folder;
+    private final Path throughlineYaml;
     private final List<PostgresUrl> shards;
 
     /** @param shards one URL for each shard, in the order of throughline.yaml */
     public GridSetup(Path folder, List<PostgresUrl> shards) {
+        this(folder, new ConfigFolder(folder).throughlineYaml(), shards);
+    }
+
+    /** @param throughlineYaml the file that is read instead of the folder's own, such as a draft of it */
+    public GridSetup(Path folder, Path throughlineYaml, List<PostgresUrl> shards) {
+        this.throughlineYaml = throughlineYaml;
         this.folder = new ConfigFolder(folder);
         this.shards = List.copyOf(shards);
     }
@@ -152,7 +159,7 @@ public final class GridSetup {
         if (faults.isEmpty() && subscribersReady) {
             ShardServers.migrateForReadySubscribers(grid, null);
         } else if (faults.isEmpty()) {
-            Throughline.migrate(folder.throughlineYaml(), null);
+            Throughline.migrate(throughlineYaml, null);
         }
         return new Problems(faults, notPermitted);
     }
@@ -182,7 +189,7 @@ public final class GridSetup {
     }
 
     private GridConfig config() {
-        return new GridConfigReader().read(folder.throughlineYaml());
+        return new GridConfigReader().read(throughlineYaml);
     }
 
     private ShardServers servers(GridConfig grid) {

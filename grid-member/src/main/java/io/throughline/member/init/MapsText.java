@@ -1,0 +1,108 @@
+package io.throughline.member.init;
+
+import java.io.StringReader;
+import java.util.List;
+import java.util.Optional;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/**
+ * Adds maps for the user's tables to the text of a throughline.yaml. The parser only finds the place, so the user's comments, order and
+ * indentation stay.
+ *
+ * @param yaml a valid file whose lines end with a line feed
+ */
+public record MapsText(String yaml) {
+
+    /** Returns the name of the map that is on this table, however the file spells the table. */
+    public Optional<String> mapOn(String table) {
+        return maps().stream()
+                .filter(map -> entry(map.getValueNode(), "table")
+                        .filter(named ->
+                                TableArgument.of(text(named.getValueNode())).means(TableArgument.of(table)))
+                        .isPresent())
+                .map(map -> text(map.getKeyNode()))
+                .findFirst();
+    }
+
+    /** Adds a JSON map, unless the table has one. The map is named like the table, and with its schema if that name is taken. */
+    public MapsText withTable(String table, String shard) {
+        if (mapOn(table).isPresent()) {
+            return this;
+        }
+        List<String> taken = maps().stream().map(map -> text(map.getKeyNode())).toList();
+        String name = TableArgument.of(table)
+                .mapNames()
+                .filter(free -> !taken.contains(free))
+                .findFirst()
+                .orElseThrow();
+        return new MapsText(with("%s: {table: %s, value-format: json, shard: %s}"
+                .formatted(ConfigFolder.quoted(name), ConfigFolder.quoted(table), shard)));
+    }
+
+    private String with(String map) {
+        NodeTuple section = section().orElse(null);
+        if (section == null) {
+            return yaml + "\nmaps:\n  " + map + "\n";
+        }
+        if (!(section.getValueNode() instanceof MappingNode maps)) {
+            return withLineAfter(section.getKeyNode(), 2, map);
+        }
+        if (maps.getFlowStyle() == FlowStyle.FLOW) {
+            int inside = yaml.indexOf('{', offset(maps.getStartMark())) + 1;
+            return yaml.substring(0, inside) + map + (maps.getValue().isEmpty() ? "" : ", ") + yaml.substring(inside);
+        }
+        return withLineAfter(
+                lastValueIn(maps),
+                maps.getValue().get(0).getKeyNode().getStartMark().getColumn(),
+                map);
+    }
+
+    /** Comments that are indented further belong to the map above, so the new line follows them. */
+    private String withLineAfter(Node last, int indent, String line) {
+        String text = yaml.endsWith("\n") ? yaml : yaml + "\n";
+        int at = text.indexOf('\n', offset(last.getEndMark()) - 1) + 1;
+        while (text.startsWith(" ".repeat(indent + 1), at)) {
+            at = text.indexOf('\n', at) + 1;
+        }
+        return text.substring(0, at) + " ".repeat(indent) + line + "\n" + text.substring(at);
+    }
+
+    /** A block's own end lies behind the comments of the next section. */
+    private static Node lastValueIn(Node node) {
+        return node instanceof MappingNode block && block.getFlowStyle() != FlowStyle.FLOW
+                ? lastValueIn(block.getValue().get(block.getValue().size() - 1).getValueNode())
+                : node;
+    }
+
+    private int offset(Mark mark) {
+        return yaml.offsetByCodePoints(0, mark.getIndex());
+    }
+
+    private List<NodeTuple> maps() {
+        return section().map(maps -> entries(maps.getValueNode())).orElse(List.of());
+    }
+
+    private Optional<NodeTuple> section() {
+        return entry(new Yaml().compose(new StringReader(yaml)), "maps");
+    }
+
+    private static Optional<NodeTuple> entry(Node node, String key) {
+        return entries(node).stream()
+                .filter(entry -> text(entry.getKeyNode()).equals(key))
+                .findFirst();
+    }
+
+    private static List<NodeTuple> entries(Node node) {
+        return node instanceof MappingNode mapping ? mapping.getValue() : List.of();
+    }
+
+    private static String text(Node node) {
+        return node instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+}
