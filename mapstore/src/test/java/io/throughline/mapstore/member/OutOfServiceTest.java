@@ -199,6 +199,7 @@ class OutOfServiceTest {
 
         long refused = keyOf(second, 0);
         refusesEveryCall(first, "good", refused, "has child tables");
+        assertThatThrownBy(() -> second.getMap("good").get(refused)).hasMessageContaining(CODE);
         long served = keyOf(first, 0);
         long removed = keyOf(first, served + 1);
         first.executeTransaction(transaction -> transaction.getMap("good").remove(removed));
