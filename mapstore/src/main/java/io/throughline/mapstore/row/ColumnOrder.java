@@ -51,7 +51,10 @@ record ColumnOrder(Rank rank, BigDecimal number, String text) implements Compara
                 case BYTEA -> ofText(text.toLowerCase(Locale.ROOT));
                 case TEXT, JSON -> ofText(text);
                 case OTHER ->
-                    ofText(isPadded(column) ? text.replaceFirst("(?<! ) ++\\z", "") : text.toLowerCase(Locale.ROOT));
+                    ofText(
+                            isPadded(column)
+                                    ? text.replaceFirst("(?<! ) ++\\z", "")
+                                    : ignoresCase(column) ? text.toLowerCase(Locale.ROOT) : text);
             };
         } catch (IllegalArgumentException | DateTimeException unfit) {
             throw RowDocuments.invalid("the field " + RowOperation.shown(column.field()) + " has "
@@ -65,7 +68,7 @@ record ColumnOrder(Rank rank, BigDecimal number, String text) implements Compara
         return column.type().name().equals("bpchar");
     }
 
-    static boolean ignoresCase(Column column) {
+    private static boolean ignoresCase(Column column) {
         return column.type().name().equals("citext");
     }
 

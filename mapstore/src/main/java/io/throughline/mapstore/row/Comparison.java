@@ -1,9 +1,11 @@
 package io.throughline.mapstore.row;
 
 import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.Kind;
 import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +39,20 @@ public record Comparison(
     }
 
     private static final Pattern SHORT_INTEGER = Pattern.compile("-?\\d{1,15}");
+
+    private static final Pattern WITHOUT_OFFSET = Pattern.compile("\\d+-\\d\\d-\\d\\d(?<time>[T ][\\d:.]+)?");
+
+    /** Values show a timestamptz in UTC, so that is what an argument without an offset means. */
+    public Comparison {
+        if (column.kind() == Kind.TIMESTAMPTZ) {
+            arguments = arguments.stream().map(Comparison::withOffset).toList();
+        }
+    }
+
+    private static String withOffset(String argument) {
+        Matcher local = WITHOUT_OFFSET.matcher(argument);
+        return local.matches() ? argument + (local.group("time") == null ? "T00:00Z" : "Z") : argument;
+    }
 
     /** Returns PostgreSQL's text for an argument, or for a field of a Compact record. */
     public static String textOf(Object value) {

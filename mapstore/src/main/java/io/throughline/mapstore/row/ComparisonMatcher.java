@@ -20,8 +20,7 @@ public final class ComparisonMatcher {
         if (comparison.comparesWholeArray() && !comparison.arguments().isEmpty()) {
             throw RowDocuments.invalid(field + " is an array. Compare its elements, with [any] or [0] after its name");
         }
-        if (comparison.judge() == Judge.POSTGRES
-                && !(comparison.operator() == Operator.IN && ColumnOrder.ignoresCase(comparison.column()))) {
+        if (comparison.judge() == Judge.POSTGRES && comparison.operator() != Operator.IN) {
             throw RowDocuments.invalid(
                     field + " has the type " + comparison.column().type().name()
                             + ", for which only PostgreSQL can make this comparison. Query the rows with whole-map-calls: stored, or compare the"

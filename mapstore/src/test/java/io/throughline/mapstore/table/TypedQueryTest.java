@@ -339,12 +339,29 @@ class TypedQueryTest {
     }
 
     @Test
+    void arguments_that_are_spelled_as_in_the_values_keep_their_meaning() {
+        for (HazelcastInstance caller : List.of(client, ofMemory)) {
+            IMap<Integer, Object> map = caller.getMap("as_json");
+            assertThat(keys(map, Predicates.between("of_timestamptz", "2026-01-31", "2026-01-31T12:00:00")).stream()
+                            .map(String::valueOf))
+                    .isNotEmpty()
+                    .hasSameElementsAs(
+                            shop.query(
+                                    "SELECT id FROM as_json WHERE of_timestamptz BETWEEN '2026-01-31T00:00Z' AND '2026-01-31T12:00Z'"));
+            assertThat(keys(map, Predicates.equal("of_interval", "10 days")).stream()
+                            .map(String::valueOf))
+                    .isNotEmpty()
+                    .hasSameElementsAs(shop.query("SELECT id FROM as_json WHERE of_interval = '10 days'"));
+        }
+    }
+
+    @Test
     void what_cannot_be_compared_by_its_type_is_refused() {
         for (HazelcastInstance caller : List.of(client, ofMemory, grid.member(0))) {
             IMap<Integer, Object> map = caller.getMap("as_json");
             EntryAddedListener<Integer, Object> listener = event -> {};
             for (Predicate<Integer, Object> unfit : List.<Predicate<Integer, Object>>of(
-                    Predicates.lessThan("of_timestamptz", "2026-01-31"),
+                    Predicates.lessThan("of_timestamptz", "31.01.2026"),
                     Predicates.equal("of_date", "2026-02-30"),
                     Predicates.equal("of_boolean", "maybe"),
                     Predicates.equal("of_date_array", "2026-01-31"))) {
@@ -353,7 +370,8 @@ class TypedQueryTest {
                 assertThatThrownBy(() -> map.addEntryListener(listener, unfit, true))
                         .hasStackTraceContaining("[REFUSED VALUE_TYPE]");
             }
-            assertThatThrownBy(() -> map.addEntryListener(listener, Predicates.equal("of_interval", "1 day"), 1, true))
+            assertThatThrownBy(
+                            () -> map.addEntryListener(listener, Predicates.lessThan("of_interval", "1 day"), 1, true))
                     .hasStackTraceContaining("only PostgreSQL");
         }
         assertThatThrownBy(() -> client.getMap("spans").keySet(Predicates.equal("span", "long")))

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * filter and a transaction. Only Hazelcast's own predicates travel between members, so members of earlier releases can read them.
  *
  * <p>A member does not know the order of every type. Before a scan, {@link #listed} lets PostgreSQL find the matching values of such a
- * column, and the comparison becomes one with their texts. Everywhere else it is refused. Immutable.
+ * column, and the comparison becomes one with their texts. Everywhere else a range is refused, and equality is that of the texts. Immutable.
  */
 @SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast's query classes use raw types.
 public record TypedPredicates(MapContainer map, List<Column> columns) {
