@@ -128,6 +128,13 @@ final class BatchFailures {
     }
 
     static ThroughlineException changed(Pending pending) {
+        if (pending instanceof PendingWrite write && write.mayRepeatAStore()) {
+            return pending.failure(
+                    ErrorCode.ROW_CHANGED,
+                    "the row has changed since this call read it",
+                    "Read the key to see what became of it.",
+                    null);
+        }
         return pending.failure(
                 ErrorCode.ROW_CHANGED,
                 "another program has changed the row since this call read it",

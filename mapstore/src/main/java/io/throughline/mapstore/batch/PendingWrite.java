@@ -54,6 +54,10 @@ public final class PendingWrite extends Pending {
         migrationRetry = true;
     }
 
+    boolean mayRepeatAStore() {
+        return migrationRetry;
+    }
+
     /** True once. The holder may have let go just now, which is worth one more try. */
     boolean isFirstLockWithoutHolder() {
         boolean first = !metLockWithoutHolder;

@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -197,8 +198,10 @@ public final class GridMapStore
     public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions) {
         Map<Object, Object> rows = new HashMap<>();
         Set<Object> changed = conditions.changed();
-        WritesTogether<PendingWrite> writes =
-                together((write, key) -> rows.compute(key, (same, none) -> await(write, key, changed)));
+        boolean alone = entries.size() == 1 && !conditions.equals(Conditions.NONE);
+        WritesTogether<PendingWrite> writes = together(
+                alone ? this::submit : this::submitOneOfMany,
+                (write, key) -> rows.compute(key, (same, none) -> await(write, key, changed)));
         entries.forEach((key, value) -> {
             Verb verb = value == null ? Verb.REMOVE : Verb.PUT;
             writes.add(
@@ -217,9 +220,9 @@ public final class GridMapStore
         return rows;
     }
 
-    private WritesTogether<PendingWrite> together(BiConsumer<PendingWrite, Object> await) {
-        return new WritesTogether<>(
-                this::submitOneOfMany, await, map()::evict, PendingWrite::bytes, map().sharesCommits());
+    private WritesTogether<PendingWrite> together(
+            Consumer<PendingWrite> submit, BiConsumer<PendingWrite, Object> await) {
+        return new WritesTogether<>(submit, await, map()::evict, PendingWrite::bytes, map().sharesCommits());
     }
 
     @Override
@@ -232,7 +235,7 @@ public final class GridMapStore
 
     @Override
     public void deleteAll(Collection<Object> keys) {
-        WritesTogether<PendingWrite> writes = together((write, key) -> await(write, key, null));
+        WritesTogether<PendingWrite> writes = together(this::submitOneOfMany, (write, key) -> await(write, key, null));
         for (Object key : keys) {
             Partition partition = map().partitionOf(key);
             if (!isOfBackup(partition)) {
@@ -285,9 +288,7 @@ public final class GridMapStore
     }
 
     private void submitOneOfMany(PendingWrite write) {
-        if (!write.row().isConditional()) {
-            write.comesWithMany();
-        }
+        write.comesWithMany();
         submit(write);
     }
 

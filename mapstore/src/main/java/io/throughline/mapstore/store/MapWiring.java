@@ -127,6 +127,10 @@ public final class MapWiring {
         return core.config().write().timeout();
     }
 
+    void expectRepetition(int partition) {
+        core.migrationRetries().expect(partition);
+    }
+
     Duration readTimeout() {
         return core.config().read().timeout();
     }

@@ -11,6 +11,7 @@ import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
@@ -74,7 +75,8 @@ final class FreshRows implements RoutedStep.Route {
         if (!Objects.equals(
                 record == null ? null : service.toData(record.getValue()),
                 row == null ? null : service.toData(row.element1))) {
-            store.removeByKey(key, false);
+            // Without the event, a query cache would keep the entry for ever.
+            store.evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.NOT_EXPIRED, false);
             store.invalidateNearCaches(key);
         }
     }

@@ -28,6 +28,7 @@ import com.hazelcast.spi.impl.operationservice.WaitNotifyKey;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +173,10 @@ final class TransactionLocks {
         if (commit != null && commit.getOperation() == operation) {
             isCommit = true;
             holder = isSentAgain(commit) ? null : commit;
+            if (holder == null && commitBegan && TransactionRows.concern(commit)) {
+                // The second run would take the first one's write for another program's.
+                StoreErrors.of(operation).expectRepetition(operation.getPartitionId());
+            }
             commit = null;
         }
         if (holder != null) {

@@ -2,12 +2,17 @@ package io.throughline.mapstore.hazelcast.correction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
@@ -22,6 +27,7 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -33,10 +39,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -61,6 +70,10 @@ class RowDecidesTest {
     private static final String TABLES = """
             CREATE TABLE rows (id text PRIMARY KEY, n integer CHECK (n < 1000000));
             CREATE TABLE records (LIKE rows INCLUDING ALL);
+            CREATE FUNCTION end_session() RETURNS trigger SECURITY DEFINER LANGUAGE plpgsql
+                AS 'BEGIN PERFORM nextval(''shop.tries''), pg_terminate_backend(pg_backend_pid()), pg_sleep(60); END';
+            CREATE SEQUENCE tries;
+            CREATE TRIGGER ends AFTER UPDATE ON records FOR EACH ROW WHEN (NEW.n = 7777) EXECUTE FUNCTION end_session();
             CREATE TRIGGER same BEFORE UPDATE ON rows FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()""";
 
     private static final String MAPS = Shop.map("rows", "whole-map-calls: stored")
@@ -69,7 +82,7 @@ class RowDecidesTest {
               expiring: {value-format: binary, outside-writes: seen-at-once, entry-ttl: row}
               "shared*": {schema: shared, value-format: json, outside-writes: seen-at-once}
             partitions: 4
-            write: {timeout: 90s}
+            write: {timeout: 90s, queue-limit: 8, batch-limit: 8}
             """;
 
     enum Kind {
@@ -247,6 +260,42 @@ class RowDecidesTest {
         assertThat(row(kind, key)).containsExactly("100");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ROWS", "KEPT", "EXPIRING"})
+    void a_query_cache_drops_an_entry_whose_row_a_call_finds_deleted(Kind kind) throws Exception {
+        IMap<String, Object> map = client.getMap(kind.map());
+        QueryCache<String, Object> cache = map.getQueryCache(key, Predicates.equal("__key", key), true);
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                map.set(key, kind.value(key, 0), 1, TimeUnit.HOURS);
+                return cache.containsKey(key);
+            });
+            assertThat(racing(delete(kind), () -> map.replace(key, kind.value(key, 1))))
+                    .isNull();
+            await().atMost(Duration.ofMinutes(1)).until(cache::isEmpty);
+        } finally {
+            cache.destroy();
+        }
+    }
+
+    @Test
+    void a_call_on_many_keys_waits_for_room_in_the_queue() {
+        IMap<String, Object> map = client.getMap("kept");
+        Map<String, Object> zeros = IntStream.range(0, 150).boxed().collect(Collectors.toMap(n -> key + n, n -> "0"));
+        map.putAll(zeros);
+        assertThat(map.executeOnKeys(zeros.keySet(), new AddOne(Kind.KEPT))).hasSameSizeAs(zeros);
+    }
+
+    @Test
+    void a_write_whose_answer_is_lost_is_not_sent_again() {
+        Kind kind = Kind.RECORDS;
+        IMap<String, Object> map = withZeros(kind);
+        shop.execute(add(kind, 7776));
+        assertThatThrownBy(() -> map.executeOnKey(key, new AddOne(kind)))
+                .hasMessageContainingAll("[UNKNOWN", "its answer was lost");
+        assertThat(shop.query("SELECT last_value FROM shop.tries")).containsExactly("1");
+    }
+
     @Test
     void a_call_gives_up_on_a_row_that_changes_every_time() {
         IMap<String, Object> map = withZeros(Kind.KEPT);
@@ -307,6 +356,37 @@ class RowDecidesTest {
         assertThat(map.isLocked(key)).isFalse();
     }
 
+    /** A backup's copy interrupts the partition between the commit's store and its next step, so Hazelcast repeats the commit. */
+    @Test
+    void a_commit_that_meets_its_own_write_is_not_called_refused() throws Exception {
+        key = grid.keysOf(grid.member(0), key).get(0);
+        Kind kind = Kind.ROWS;
+        withZeros(kind);
+        int partition = Partitions.of(client, key);
+        Node node = ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node;
+        PartitionStateManager flags = node.partitionService.getPartitionStateManager();
+        Executor onPartition =
+                task -> node.nodeEngine.getOperationService().execute(new PartitionTask(partition, task));
+        Runnable interruption = () -> {
+            await().during(Duration.ofMillis(200))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> row(kind, key).contains("1"));
+            if (flags.trySetMigratingFlag(partition)) {
+                onPartition.execute(() -> flags.clearMigratingFlag(partition));
+            }
+        };
+
+        Throwable failure = catchThrowable(() -> racing(
+                add(kind, 0),
+                () -> inTransaction(kind, one -> one.replace(key, kind.value(key, 1))),
+                () -> onPartition.execute(interruption)));
+
+        assertThat(row(kind, key)).containsExactly("1");
+        if (failure != null) { // On a busy machine, the interruption may miss the step.
+            assertThat(failure).hasMessageContainingAll("[UNKNOWN ROW_CHANGED]", "to see what became of it");
+        }
+    }
+
     @Test
     void three_writers_add_to_one_counter_a_thousand_times_each() throws Exception {
         Kind kind = Kind.ROWS;
@@ -341,12 +421,17 @@ class RowDecidesTest {
 
     /** Commits a change by SQL when the call has decided without it, and its write has met the row's lock. */
     private <T> T racing(String sql, Callable<T> call) throws Exception {
+        return racing(sql, call, () -> {});
+    }
+
+    private <T> T racing(String sql, Callable<T> call, Runnable beforeCommit) throws Exception {
         try (Connection other = shop.begin(sql)) {
             double before = retries();
             Future<T> answer = Partitions.inBackground(call);
             await().pollInterval(Duration.ofMillis(10))
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> answer.isDone() || retries() > before);
+            beforeCommit.run();
             other.commit();
             return answer.get();
         }
