@@ -11,6 +11,7 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.ExistingPostgres;
 import io.throughline.cli.local.LeftInPostgres;
 import io.throughline.cli.local.PostgresRequest;
+import io.throughline.cli.local.TableAddition;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.admin.Inspection;
@@ -19,6 +20,7 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
+import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.PostgresUrl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -182,6 +184,36 @@ class SharedDatabaseTest {
     }
 
     @Test
+    void the_databases_owner_gets_no_membership_that_it_does_not_need_or_that_reaches_further() throws IOException {
+        create(newer, "narrow");
+        GridDirectory grid = prepare(newer, "narrow", false);
+        String owner = member(grid) + "_owner";
+        String grant = "GRANT " + owner + " TO app";
+        GridSetup setup = new GridSetup(grid.config(), administrator("narrow"));
+        psql(newer, "admin", "narrow", "REVOKE " + owner + " FROM app");
+        assertThat(setup.plan()).anyMatch(change -> change.contains(grant));
+
+        newer.execute("postgres", "CREATE DATABASE elsewhere OWNER " + owner);
+        List<String> withAnotherDatabase = setup.plan();
+        newer.execute("postgres", "ALTER DATABASE elsewhere OWNER TO postgres");
+
+        String advice = findings(grid, "dumps").get(0).text();
+        psql(newer, "admin", "narrow", advice.substring(advice.indexOf("GRANT")));
+        List<String> withDoctorsGrants = setup.plan();
+
+        newer.execute(
+                "postgres", "CREATE ROLE reader IN ROLE pg_read_all_data", "ALTER DATABASE narrow OWNER TO reader");
+        List<String> withAllData = setup.plan();
+
+        assertThat(List.of(withAnotherDatabase, withDoctorsGrants, withAllData))
+                .allSatisfy(plan -> assertThat(plan).noneMatch(change -> change.contains("GRANT " + owner)));
+    }
+
+    private static List<PostgresUrl> administrator(String database) {
+        return List.of(PostgresUrl.parse(url(newer, "admin", database)));
+    }
+
+    @Test
     void grids_on_one_server_have_their_own_roles_and_a_copy_cannot_reset_them() throws IOException {
         List<GridDirectory> grids = new ArrayList<>();
         for (String database : List.of("production", "Staging", "staging")) {
@@ -262,6 +294,8 @@ class SharedDatabaseTest {
         for (String database : List.of("published", "reports")) {
             newer.execute(
                     database,
+                    "CREATE TABLE suppliers (id bigint PRIMARY KEY, name text)",
+                    "ALTER TABLE suppliers OWNER TO app",
                     "DROP TABLE throughline.intercepted_map",
                     "DROP FUNCTION IF EXISTS throughline.write_each",
                     "DELETE FROM throughline.flyway_schema_history WHERE version IS NULL OR version::int >= 6");
@@ -269,6 +303,8 @@ class SharedDatabaseTest {
         Throughline.open(grid.throughlineYaml()).close();
         assertThat(newer.one("published", "SELECT to_regproc('throughline.write_each') IS NOT NULL"))
                 .isEqualTo("t");
+        new TableAddition(grid, List.of("suppliers")).apply(administrator("published"), false);
+        assertThat(config(grid).hasMapOn("suppliers")).isTrue();
         assertThatThrownBy(() -> Throughline.migrate(grid.throughlineYaml(), null))
                 .hasMessageContaining("intercepted_map");
         giveToSubscriber(findings(grid, "publications").get(0).text());

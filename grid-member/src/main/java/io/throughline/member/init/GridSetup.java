@@ -153,15 +153,20 @@ public final class GridSetup {
 
     /** @param subscribersReady whether the user has said that the {@link #subscribers} have their SQL */
     public Problems apply(boolean subscribersReady) {
-        GridConfig grid = config();
-        List<String> notPermitted = onEachShard(grid, ShardServers::prepare);
-        List<String> faults = ShardServers.faults(grid);
-        if (faults.isEmpty() && subscribersReady) {
-            ShardServers.migrateForReadySubscribers(grid, null);
-        } else if (faults.isEmpty()) {
+        Problems problems = applyWithoutTables();
+        if (problems.faults().isEmpty() && subscribersReady) {
+            ShardServers.migrateForReadySubscribers(config(), null);
+        } else if (problems.faults().isEmpty()) {
             Throughline.migrate(throughlineYaml, null);
         }
-        return new Problems(faults, notPermitted);
+        return problems;
+    }
+
+    /** As {@link #apply()}, but leaves the migration to the grid's next start. */
+    public Problems applyWithoutTables() {
+        GridConfig grid = config();
+        List<String> notPermitted = onEachShard(grid, ShardServers::prepare);
+        return new Problems(ShardServers.faults(grid), notPermitted);
     }
 
     /** The SQL for an administrator who prepares the primaries with psql instead. It holds no password. */

@@ -58,6 +58,7 @@ enum PreparationStep {
     // A membership covers whatever later migrations add, and a restore needs it to give the tables back to their owner.
     // From PostgreSQL 16 on, each grant says whether it is inherited. Before that, only the receiving role does.
     // The database's owner gets no role that reaches beyond this database, and the members' role must gain nothing.
+    // An owner that reads through pg_read_all_data or the grants of DumpRights needs no membership.
     DUMPS("Let the administrator and the database's owner go on dumping the database.", false, """
             SELECT statement, format('Run %s, so that pg_dump still works for %s.', statement, reader.rolname),
                    me.rolsuper OR me.rolcreaterole AND (owner.oid IS NULL OR NOT modern)
@@ -75,7 +76,12 @@ enum PreparationStep {
               AND (reader.oid = me.oid OR (
                    owner.rolcreaterole OR owner.rolcreatedb OR owner.rolreplication OR owner.rolbypassrls
                    OR EXISTS (SELECT FROM pg_auth_members WHERE member = owner.oid)
-                   OR EXISTS (SELECT FROM pg_shdepend WHERE refobjid = owner.oid AND dbid NOT IN (0, database.oid))) IS NOT TRUE)
+                   OR EXISTS (SELECT FROM pg_shdepend WHERE refobjid = owner.oid AND database.oid <> coalesce(nullif(dbid, 0), objid))
+                   OR pg_has_role(reader.oid, 'pg_read_all_data', 'USAGE')
+                   OR datname = current_database() AND EXISTS (
+                       SELECT FROM pg_default_acl, aclexplode(defaclacl)
+                       WHERE defaclrole = owner.oid AND defaclnamespace = 0 AND defaclobjtype = 'r'
+                         AND grantee = reader.oid AND privilege_type = 'SELECT')) IS NOT TRUE)
             ORDER BY reader.rolname"""),
 
     REPLICATOR("Create a role for standbys, unless a role other than a superuser may replicate.", false, """
