@@ -47,7 +47,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
      * A write waits for a lock for a third of {@code write.timeout}. Other keys of its partition and map wait with it, because Hazelcast
      * stores one after the other, and a lock that is held for longer has usually been forgotten.
      */
-    private static final int LOCK_SHARE = 3;
+    static final int LOCK_SHARE = 3;
 
     private final ShardPool pool;
     private final ShardWriter writer;

@@ -32,6 +32,7 @@ public final class ShardLanes implements AutoCloseable {
     private final MigrationRetries migrationRetries;
     private final ShardMetrics metrics;
     private final LoadBudget budget;
+    private final OpenWrites openWrites;
     private final int loadsOfOneBatch;
     private final Lane<PendingWrite> writes;
     private final SideLanes<PendingWrite> writesAside;
@@ -62,6 +63,7 @@ public final class ShardLanes implements AutoCloseable {
         this.migrationRetries = migrationRetries;
         this.metrics = metrics;
         this.budget = budget;
+        this.openWrites = new OpenWrites(pool, metrics, write.timeout());
         this.loadsOfOneBatch = read.batchLimit();
         String name = "throughline-" + pool.shard();
         TimeLimits limits = new TimeLimits(socketTimeout);
@@ -100,6 +102,10 @@ public final class ShardLanes implements AutoCloseable {
 
     public LoadBudget loadBudget() {
         return budget;
+    }
+
+    public OpenWrites openWrites() {
+        return openWrites;
     }
 
     public String shard() {

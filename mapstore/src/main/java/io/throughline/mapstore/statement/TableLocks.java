@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks at what others have locked. Each look ends with a ROLLBACK in its own round trip, so it changes nothing, waits for no standby and
@@ -82,6 +83,18 @@ public record TableLocks(Table table) {
         return ofTable.isEmpty()
                 ? new LockHolders("its row", ofRow.isEmpty() ? others : ofRow)
                 : new LockHolders("table " + table.name(), ofTable);
+    }
+
+    /** Returns one of the keys whose rows others are writing, or null. */
+    public @Nullable Key anyBusy(Connection connection, List<Key> keys) throws SQLException {
+        Sql sql = Sql.of("BEGIN").then(table.locks().busy(keys)).then(Sql.of("ROLLBACK"));
+        try (PreparedStatement statement = sql.prepare(connection)) {
+            statement.execute();
+            statement.getMoreResults();
+            try (ResultSet row = statement.getResultSet()) {
+                return row.next() ? table.keyType().read(row, 1) : null;
+            }
+        }
     }
 
     /** The transaction that has locked the row, if it is one alone; else a number that no running one has, or none. */

@@ -11,6 +11,7 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.batch.OpenWrites;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
@@ -43,6 +44,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -352,6 +354,19 @@ public final class GridMapStore
     public boolean hasOtherWriters() {
         MapWiring wired = map;
         return wired != null && wired.table().has(Trait.OTHER_WRITERS);
+    }
+
+    @Override
+    public void awaitOpenWrites(Collection<Object> keys) {
+        try {
+            keys.stream()
+                    .map(key -> map().address(Verb.LOAD, key))
+                    .collect(Collectors.groupingBy(
+                            row -> map().lanesOf(row.partition()).openWrites()))
+                    .forEach(OpenWrites::awaitNone);
+        } catch (RefusedException e) {
+            throw refusals().answer(e);
+        }
     }
 
     @Override

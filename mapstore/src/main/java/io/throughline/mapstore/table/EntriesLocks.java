@@ -1,6 +1,7 @@
 package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.row.Key;
+import java.util.List;
 
 /** Finds who has locked a row of {@code entries}. */
 record EntriesLocks(EntriesLayout layout) implements Table.Locks {
@@ -8,5 +9,10 @@ record EntriesLocks(EntriesLayout layout) implements Table.Locks {
     @Override
     public Sql locker(Key key) {
         return layout.withKey(Sql.of(layout.fill("SELECT xmax::text FROM {table} WHERE <<map = ? AND >>key = ?")), key);
+    }
+
+    @Override
+    public Sql rows(List<Key> keys) {
+        return layout.withKeys(Sql.of(layout.fill("SELECT key FROM {table} WHERE {keys}")), keys);
     }
 }

@@ -261,6 +261,16 @@ public interface Table {
 
         /** Returns a query for the id of the transaction that last locked the row, as text. */
         Sql locker(Key key);
+
+        /** Returns a query for those keys that have a row, to which a locking clause can be appended. */
+        Sql rows(List<Key> keys);
+
+        /** Returns a query for the keys whose rows others are writing. It waits for no row, and the caller rolls it back. */
+        default Sql busy(List<Key> keys) {
+            return Sql.joined(
+                    " EXCEPT ",
+                    List.of(rows(keys), rows(keys).between("SELECT * FROM (", " FOR SHARE SKIP LOCKED) AS free")));
+        }
     }
 
     /**

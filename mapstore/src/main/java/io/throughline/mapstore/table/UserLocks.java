@@ -11,4 +11,10 @@ record UserLocks(UserLayout layout) implements Table.Locks {
         return Sql.of("SELECT target.xmax::text FROM " + layout.table() + " WHERE " + layout.hasKeys())
                 .withArray(layout.keyType(), List.of(key));
     }
+
+    @Override
+    public Sql rows(List<Key> keys) {
+        return Sql.of("SELECT " + layout.readKey() + " FROM " + layout.table() + " WHERE " + layout.hasKeys())
+                .withArray(layout.keyType(), keys);
+    }
 }

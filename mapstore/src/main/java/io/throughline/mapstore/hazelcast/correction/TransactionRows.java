@@ -68,12 +68,23 @@ final class TransactionRows implements Route {
 
     /** Refuses a transaction if a row that it has read has changed. A change after this check fails only that key's write. */
     static void check(Collection<TransactionLogRecord> records, MapServiceContext service) {
-        records.stream()
+        Map<String, List<KeyBasedMapOperation>> byMap = records.stream()
                 .map(TransactionLogRecord::newCommitOperation)
                 .filter(commit -> commit instanceof MapTxnOperation ofMap && Fingerprint.isOne(ofMap.getVersion()))
                 .map(KeyBasedMapOperation.class::cast)
-                .collect(Collectors.groupingBy(MapOperation::getName))
-                .forEach((map, commits) -> check(map, commits, StoreArguments.of(service.getMapContainer(map))));
+                .collect(Collectors.groupingBy(MapOperation::getName));
+        if (records.size() > 1) {
+            // A single write waits for its row by itself. Several would be stored in part.
+            byMap.forEach((map, commits) -> {
+                StoreArguments arguments = StoreArguments.of(service.getMapContainer(map));
+                arguments
+                        .store()
+                        .awaitOpenWrites(commits.stream()
+                                .map(commit -> arguments.key(commit.getKey()))
+                                .toList());
+            });
+        }
+        byMap.forEach((map, commits) -> check(map, commits, StoreArguments.of(service.getMapContainer(map))));
     }
 
     private static void check(String map, List<KeyBasedMapOperation> commits, StoreArguments arguments) {

@@ -63,6 +63,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Tells whether other programs write too, so that a write has to check in its row what it has read. */
         boolean hasOtherWriters();
 
+        /** Waits until no other transaction is writing these rows, or refuses. */
+        void awaitOpenWrites(Collection<Object> keys);
+
         /** Loads rows, and returns an entry for every key. */
         Map<Object, ReadRow> read(Collection<Object> keys);
 

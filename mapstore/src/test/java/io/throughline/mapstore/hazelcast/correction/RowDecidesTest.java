@@ -296,6 +296,20 @@ class RowDecidesTest {
         assertThat(shop.query("SELECT last_value FROM shop.tries")).containsExactly("1");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_transfer_waits_for_an_open_sql_transaction_and_is_refused_whole(Kind kind) {
+        withZeros(kind);
+        assertThatThrownBy(() -> racing(
+                        add(kind, 100),
+                        () -> inTransaction(
+                                kind,
+                                both -> Stream.of(key, near)
+                                        .forEach(each -> both.set(each, kind.plusOne(each, both.getForUpdate(each)))))))
+                .hasMessageContaining("[REFUSED ROW_CHANGED]");
+        assertThat(row(kind, near)).containsExactly("0");
+    }
+
     @Test
     void a_call_gives_up_on_a_row_that_changes_every_time() {
         IMap<String, Object> map = withZeros(Kind.KEPT);
