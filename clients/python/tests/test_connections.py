@@ -150,9 +150,11 @@ def test_the_last_usable_password_stands_in_while_the_file_is_being_replaced(
     assert "second secret" not in caplog.text + repr(settings)
 
 
-def test_required_channel_binding_refuses_a_server_without_tls(grid: GridUnderTest, tmp_path: Path):
+@pytest.mark.parametrize(("in_file", "in_environment"), [("require", "prefer"), ("prefer", "require")])
+def test_required_channel_binding_refuses_a_server_without_tls(grid, tmp_path, monkeypatch, in_file, in_environment):
+    monkeypatch.setenv("PGCHANNELBINDING", in_environment)
     file = tmp_path / "throughline.yaml"
-    file.write_text(changed_settings(grid, connections={"channel-binding": "require"}))
+    file.write_text(changed_settings(grid, connections={"channel-binding": in_file}))
     settings = Settings.read(file)
     with pytest.raises(psycopg.OperationalError, match="channel binding required"):
         ShardConnection.connect(server=Server(settings, "shard-1", settings.shards["shard-1"], "read-write", 5))

@@ -110,7 +110,8 @@ def conninfo(settings: Settings, host: Host) -> str:
         "application_name": "throughline client",
         "sslmode": settings.tls,
         **({"sslrootcert": settings.root_certificate} if settings.root_certificate else {}),
-        "channel_binding": settings.channel_binding,
+        # Passing libpq's default would override a stricter PGCHANNELBINDING.
+        **({} if settings.channel_binding == "prefer" else {"channel_binding": settings.channel_binding}),
         "client_encoding": "UTF8",
         "connect_timeout": round(settings.connect_timeout),
         "keepalives": 1,
