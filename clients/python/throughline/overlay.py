@@ -1,7 +1,7 @@
 """The keys that this client reads from their shard for a while, because the cache may hold what was before."""
 
 import threading
-from typing import Callable, Dict
+from typing import Callable, Dict, Optional
 
 from throughline.rows import Key
 
@@ -20,6 +20,7 @@ class Overlay:
         # In the order of their ends, as all stay equally long.
         self._until: Dict[Key, float] = {}
         self._evicts: Dict[Key, int] = {}
+        self._reread: Dict[Key, float] = {}
 
     def __contains__(self, key: Key) -> bool:
         with self._lock:
@@ -52,12 +53,31 @@ class Overlay:
                 self._evicts[key] = left
             self._add(key)
 
+    def read_again(self, key: Key) -> None:
+        """Notes a read that does not prolong the key's stay. The cache may be behind it for one more time to live."""
+        with self._lock:
+            self._renew(self._reread, key)
+
+    def owed_evict(self, key: Key) -> Optional[float]:
+        """Returns None if the cache may be read as it is, and otherwise a token for `evicted`."""
+        with self._lock:
+            until = self._reread.get(key)
+            return until if until is not None and until > self._clock() else None
+
+    def evicted(self, key: Key, token: float) -> None:
+        with self._lock:
+            if self._reread.get(key) == token:
+                del self._reread[key]
+
     def _add(self, key: Key) -> None:
+        self._renew(self._until, key)
+
+    def _renew(self, ends: Dict[Key, float], key: Key) -> None:
         now = self._clock()
-        self._until.pop(key, None)
-        self._until[key] = now + self._seconds
+        ends.pop(key, None)
+        ends[key] = now + self._seconds
         while True:
-            oldest = next(iter(self._until))
-            if self._until[oldest] > now:
+            oldest = next(iter(ends))
+            if ends[oldest] > now:
                 return
-            del self._until[oldest]
+            del ends[oldest]

@@ -3,6 +3,8 @@
 from concurrent.futures import Future
 from typing import Any, Generic, Optional, TypeVar
 
+from hazelcast.future import Future as CacheFuture
+
 from throughline.breaker import Work
 from throughline.cache import Cache
 from throughline.cache_try import CacheTry
@@ -50,8 +52,19 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
         elif not self._breaker.allows():
             self._from_the_shard(cache_asked=False)
         else:
-            CacheTry(self).start(lambda: self._cache.get(self._key), self._timeouts)
+            CacheTry(self).start(self._ask_the_cache, self._timeouts)
         return self.result
+
+    def _ask_the_cache(self) -> "CacheFuture[Any]":
+        token = self._overlay.owed_evict(self._key)
+        if token is None:
+            return self._cache.get(self._key)
+        return self._cache.evict(self._key).continue_with(self._get_after_evict, token)
+
+    def _get_after_evict(self, evict: "CacheFuture[bool]", token: float) -> "CacheFuture[Any]":
+        evict.result()
+        self._overlay.evicted(self._key, token)
+        return self._cache.get(self._key)
 
     def answered(self, answer: Any) -> None:
         self._breaker.succeeded()
@@ -98,6 +111,8 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
     def _found(self, column: Optional[Column], seconds: float, cache_asked: bool, again: bool) -> None:
         if cache_asked and seconds < self._timeouts.seconds:
             self._breaker.failed()
-        if not again:
+        if again:
+            self._overlay.read_again(self._key)
+        else:
             self._overlay.add(self._key)
         self._values.convert(self, column, lambda value: self.succeed(Reading(value, ServedBy.SHARD)))

@@ -63,7 +63,7 @@ final class Invalidations {
         });
     }
 
-    private CompletableFuture<?> evict(String map, Object key) {
+    CompletableFuture<?> evict(String map, Object key) {
         try {
             return evictor.evict(map, key);
         } catch (RuntimeException notSent) {

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that this client reads from their shards, for the cache may hold what was there before: those that it wrote
@@ -16,6 +17,10 @@ final class Overlay {
     private record MapKey(String map, Object key) {}
 
     private final Cache<MapKey, Boolean> recent;
+
+    /** The keys that were read while they were here. Each read has a token of its own. */
+    private final Cache<MapKey, Object> reread;
+
     private final ConcurrentMap<MapKey, Integer> evicting = new ConcurrentHashMap<>();
 
     Overlay(Duration timeToLive) {
@@ -23,6 +28,23 @@ final class Overlay {
                 .expireAfterWrite(timeToLive)
                 .executor(Runnable::run)
                 .build();
+        this.reread = Caffeine.newBuilder()
+                .expireAfterWrite(timeToLive)
+                .executor(Runnable::run)
+                .build();
+    }
+
+    /** Notes a read that does not prolong the key's stay. It may have seen a write that the cache misses for one more time to live. */
+    void readAgain(String map, Object key) {
+        reread.put(new MapKey(map, key), new Object());
+    }
+
+    /** Returns null if the cache may be read as it is. Otherwise the caller must evict the key first, and then run the result. */
+    @Nullable
+    Runnable owedEviction(String map, Object key) {
+        MapKey entry = new MapKey(map, key);
+        Object read = reread.getIfPresent(entry);
+        return read == null ? null : () -> reread.asMap().remove(entry, read);
     }
 
     /** For one time to live from now. */

@@ -64,7 +64,18 @@ final class ResilientRead<V> {
 
     private CompletableFuture<Object> send() {
         try {
-            return cache.get(read.key());
+            Runnable evicted = fallbacks.overlay().owedEviction(map, read.key());
+            return evicted == null
+                    ? cache.get(read.key())
+                    : fallbacks
+                            .invalidations()
+                            .evict(map, read.key())
+                            .thenComposeAsync(
+                                    answer -> {
+                                        evicted.run();
+                                        return cache.get(read.key());
+                                    },
+                                    fallbacks.completions());
         } catch (RuntimeException notSent) {
             return CompletableFuture.failedFuture(notSent);
         }
@@ -113,7 +124,9 @@ final class ResilientRead<V> {
         Stages.whenDone(row, (found, failure) -> {
             if (failure == null) {
                 Permit.giveBack(permit, fallbacks.quick(found.begunNanos()));
-                if (!again) {
+                if (again) {
+                    fallbacks.overlay().readAgain(map, read.key());
+                } else {
                     fallbacks.overlay().add(map, read.key());
                 }
                 complete(found.value(), ServedBy.SHARD);

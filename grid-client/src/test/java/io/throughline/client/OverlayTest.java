@@ -45,4 +45,23 @@ class OverlayTest {
                     .isGreaterThanOrEqualTo(Duration.ofSeconds(1));
         }
     }
+
+    @Test
+    void a_read_does_not_go_back_when_its_key_leaves_the_overlay(SharedGrid grid) {
+        try (TestClient client = TestClient.of(grid, "fallback: {cache-timeout: 30s, overlay: 3s}\n")) {
+            IMap<String, String> owner = grid.client().getMap("kv");
+            String key = grid.freshKey();
+            owner.set(key, "new");
+            owner.putTransient(key, "old", 1, TimeUnit.MINUTES);
+            client.kv().get(grid.freshKey());
+            // A condition that fails puts its key into the overlay, and evicts nothing.
+            assertThat(client.kv().putIfAbsent(key, "other").applied()).isFalse();
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                Reading<String> reading = client.kv().get(key);
+                assertThat(reading.value()).isEqualTo("new");
+                return reading.servedBy() == ServedBy.CACHE;
+            });
+        }
+    }
 }
