@@ -15,9 +15,10 @@
 undeclared-maps: refuse
 
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
-# A map can have a value of its own for this key and the next (docs/guides/whole-maps.md, docs/guides/expiry.md).
+# A map can have a value of its own for this key and the next two (docs/guides/whole-maps.md, docs/guides/expiry.md).
 whole-map-calls: stored
 # entry-ttl: memory               # row: the time to live that a put gives an entry ends it for good
+# semantics: cache                # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
 # For entry processors and other classes of your own, put their jars into the folder member-jars beside this file, and add a line
 # such as "allowed-packages: [com.example.orders]" (docs/operations/members.md).

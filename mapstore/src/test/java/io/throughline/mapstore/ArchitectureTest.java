@@ -125,7 +125,7 @@ class ArchitectureTest {
                             .and(
                                     target(
                                             nameMatching(
-                                                    "hasUserTable|userTable|rowsExpire|entryTtl|isWatched|outsideWrites|keepsEntries|keepFor|isScanned|wholeMapCalls|refreshAhead"))));
+                                                    "isPlain|semantics|hasUserTable|userTable|rowsExpire|entryTtl|isWatched|outsideWrites|keepsEntries|keepFor|isScanned|wholeMapCalls|refreshAhead"))));
 
     /** Members of other releases look such a class up by its name, so a move would break a rolling upgrade. */
     @ArchTest

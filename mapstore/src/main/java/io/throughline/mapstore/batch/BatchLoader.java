@@ -3,6 +3,7 @@ package io.throughline.mapstore.batch;
 import io.throughline.mapstore.heap.Allowance.Decision;
 import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.RowTimes;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
@@ -19,7 +20,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -219,10 +219,10 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
         }
         count(read);
         for (PendingLoad load : read) {
-            Long ttl = reply.ttls().get(load.key());
-            if (ttl != null) {
+            RowTimes times = reply.times().get(load.key());
+            if (times != null) {
                 // Counted from before the query, so that the copy in memory ends no later than its row.
-                load.endsAt(asked + TimeUnit.MILLISECONDS.toNanos(ttl));
+                load.foundTimes(times, asked);
             }
             load.found(reply.columns().get(load.key()));
         }

@@ -5,6 +5,7 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.heap.LoadClaim;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.row.RowTimes;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
@@ -18,7 +19,8 @@ public final class PendingLoad extends Pending {
     private volatile @Nullable Object column;
     private volatile @Nullable LoadClaim claim;
     private volatile int knownSize;
-    private volatile @Nullable Long end;
+    private volatile @Nullable RowTimes times;
+    private volatile long askedNanos;
 
     public PendingLoad(RowAddress address, Duration timeout) {
         this(address, timeout, null);
@@ -72,13 +74,19 @@ public final class PendingLoad extends Pending {
                         null);
     }
 
-    void endsAt(long nanoTime) {
-        end = nanoTime;
+    void foundTimes(RowTimes found, long asked) {
+        askedNanos = asked;
+        times = found;
     }
 
-    /** Returns the {@link System#nanoTime} at which the entry that was found expires, or null if it is permanent. */
-    public @Nullable Long end() {
-        return end;
+    /** Returns null if the entry that was found is permanent. */
+    public @Nullable RowTimes times() {
+        return times;
+    }
+
+    /** Returns the {@link System#nanoTime} from which {@link #times} count. */
+    public long askedNanos() {
+        return askedNanos;
     }
 
     void found(@Nullable Object found) {

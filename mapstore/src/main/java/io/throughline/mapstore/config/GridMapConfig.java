@@ -35,13 +35,17 @@ public record GridMapConfig(
         EntryTtl entryTtl,
         @Nullable UserTableConfig userTable,
         OutsideWrites outsideWrites,
-        Duration keepFor) {
+        Duration keepFor,
+        Semantics semantics) {
+
+    /** How long memory holds a copy of a plain map's entry. That map's own time to live belongs to its rows. */
+    public static final Duration PLAIN_COPY_TTL = Duration.ofSeconds(5);
 
     /** The schema of the maps that {@code undeclared-maps: store} writes through. */
     static final String UNDECLARED_SCHEMA = "undeclared_maps";
 
     /** Returns the settings of a map with text keys, a table of its own, and the default for everything else. */
-    public static GridMapConfig plain(String name, ValueFormat valueFormat, String schema, int maxValueBytes) {
+    public static GridMapConfig withDefaults(String name, ValueFormat valueFormat, String schema, int maxValueBytes) {
         return new GridMapConfig(
                 name,
                 valueFormat,
@@ -56,7 +60,8 @@ public record GridMapConfig(
                 EntryTtl.MEMORY,
                 null,
                 OutsideWrites.AFTER_TTL,
-                Duration.ZERO);
+                Duration.ZERO,
+                Semantics.CACHE);
     }
 
     /** Returns the settings of one of this pattern's maps. */
@@ -75,7 +80,8 @@ public record GridMapConfig(
                 entryTtl,
                 userTable,
                 outsideWrites,
-                keepFor);
+                keepFor,
+                semantics);
     }
 
     /** Returns the settings of a map on a user's table, completed with what the shard has said about that table. */
@@ -94,7 +100,8 @@ public record GridMapConfig(
                 entryTtl,
                 Objects.requireNonNull(userTable).with(shape),
                 outsideWrites,
-                keepFor);
+                keepFor,
+                semantics);
     }
 
     /** Tells whether the rows are in one of the user's own tables. */
@@ -120,6 +127,16 @@ public record GridMapConfig(
     /** Returns whether an entry's own time to live is stored with its row. */
     public boolean rowsExpire() {
         return entryTtl == EntryTtl.ROW;
+    }
+
+    /** Returns whether the map behaves like one without a store. Such a map is also scanned, and its rows expire. */
+    public boolean isPlain() {
+        return semantics == Semantics.PLAIN;
+    }
+
+    /** Returns how long memory holds an entry, given the map's {@code time-to-live-seconds} in Hazelcast's settings. */
+    public int secondsInMemory(int timeToLiveSeconds) {
+        return isPlain() ? (int) PLAIN_COPY_TTL.toSeconds() : timeToLiveSeconds;
     }
 
     /** Returns whether the table has the triggers of the change feed. */
@@ -169,7 +186,7 @@ public record GridMapConfig(
     public Map<Patch, String> requiredPatches() {
         Map<Patch, String> required = new EnumMap<>(Patch.class);
         if (rowsExpire()) {
-            required.put(Patch.ROW_EXPIRY, "has entry-ttl: row");
+            required.put(Patch.ROW_EXPIRY, isPlain() ? "has semantics: plain" : "has entry-ttl: row");
         }
         if (hasUserTable()) {
             required.put(Patch.USER_TABLES, "names a table");

@@ -36,6 +36,7 @@ final class MapsReader {
     private final List<String> shards;
     private final WholeMapCalls wholeMapCalls;
     private final EntryTtl entryTtl;
+    private final Semantics semantics;
     private final Map<String, String> mapBySchema = new HashMap<>();
 
     /** @param readFrom of the maps that don't say */
@@ -45,6 +46,7 @@ final class MapsReader {
         this.readFrom = readFrom;
         this.wholeMapCalls = root.choice("whole-map-calls", WholeMapCalls.MEMORY);
         this.entryTtl = root.choice("entry-ttl", EntryTtl.MEMORY);
+        this.semantics = root.choice("semantics", Semantics.CACHE);
     }
 
     record Maps(List<GridMapConfig> byName, MapPatterns patterns) {}
@@ -77,11 +79,12 @@ final class MapsReader {
                 InitialLoad.NONE,
                 KeyFormat.ANY,
                 MapPattern.ALL,
-                wholeMapCalls,
-                entryTtl,
+                defaultWholeMapCalls(semantics),
+                defaultEntryTtl(semantics),
                 null,
                 OutsideWrites.AFTER_TTL,
-                Duration.ZERO);
+                Duration.ZERO,
+                semantics);
     }
 
     private static void refuseTie(Section root, GridMapConfig earlier, GridMapConfig later) {
@@ -119,8 +122,9 @@ final class MapsReader {
         double refreshAhead = section.share("refresh-ahead", REFRESH_AHEAD);
         InitialLoad initialLoad = section.choice("initial-load", InitialLoad.NONE);
         KeyFormat keyFormat = section.choice("key-format", KeyFormat.TEXT);
-        WholeMapCalls calls = section.choice("whole-map-calls", wholeMapCalls);
-        EntryTtl ttl = section.choice("entry-ttl", entryTtl);
+        Semantics own = semanticsOf(section);
+        WholeMapCalls calls = section.choice("whole-map-calls", defaultWholeMapCalls(own));
+        EntryTtl ttl = section.choice("entry-ttl", defaultEntryTtl(own));
         OutsideWrites outside = section.choice(
                 "outside-writes", section.has("keep-for") ? OutsideWrites.SEEN_AT_ONCE : OutsideWrites.AFTER_TTL);
         Duration keepFor = section.has("keep-for") ? section.duration("keep-for", KEEP_FOR) : Duration.ZERO;
@@ -150,11 +154,49 @@ final class MapsReader {
                 ttl,
                 table,
                 outside,
-                keepFor);
-        if (map.keepsEntries()) {
+                keepFor,
+                own);
+        if (map.isPlain()) {
+            refuseWhatIsNotPlain(section, map);
+        } else if (map.keepsEntries()) {
             refuseWhatCannotBeKept(section, map);
         }
         return map;
+    }
+
+    private Semantics semanticsOf(Section section) {
+        Semantics own = section.choice("semantics", semantics);
+        if (own == Semantics.PLAIN && section.has("table")) {
+            section.problem(
+                    "semantics",
+                    "is plain, so evict and destroy would delete rows of your table; set semantics: cache for this map");
+            return Semantics.CACHE;
+        }
+        return own;
+    }
+
+    private WholeMapCalls defaultWholeMapCalls(Semantics ofMap) {
+        return ofMap == Semantics.PLAIN ? WholeMapCalls.STORED : wholeMapCalls;
+    }
+
+    private EntryTtl defaultEntryTtl(Semantics ofMap) {
+        return ofMap == Semantics.PLAIN ? EntryTtl.ROW : entryTtl;
+    }
+
+    private static void refuseWhatIsNotPlain(Section section, GridMapConfig map) {
+        String conflict = "does not go with semantics: plain; remove it, or set semantics: cache for this map";
+        if (!map.isScanned()) {
+            section.problem("whole-map-calls", conflict);
+        }
+        if (!map.rowsExpire()) {
+            section.problem("entry-ttl", conflict);
+        }
+        if (map.keepsEntries()) {
+            section.problem("keep-for", conflict);
+        }
+        if (map.refreshAhead() > 0) {
+            section.problem("refresh-ahead", conflict);
+        }
     }
 
     private static void refuseWhatCannotBeKept(Section section, GridMapConfig map) {

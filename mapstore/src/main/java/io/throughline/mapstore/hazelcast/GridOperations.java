@@ -15,13 +15,15 @@ import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.TransactionMap;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
+import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.HitOperation;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, and makes their transactions load rows. Thread-safe. */
+/** Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, makes their transactions load rows, and gives plain maps their
+ * {@link PlainOperations}. Thread-safe. */
 final class GridOperations extends MapOperationProviders {
 
     private final Predicate<String> maps;
@@ -72,6 +74,32 @@ final class GridOperations extends MapOperationProviders {
         @Override
         public MapOperation createGetOperation(String map, Data key) {
             return new HitOperation(map, key, counts, directHits);
+        }
+
+        @Override
+        public MapOperation createEvictOperation(String map, Data key, boolean asyncBackup) {
+            return isPlain(map)
+                    ? new PlainOperations.Evict(map, key)
+                    : super.createEvictOperation(map, key, asyncBackup);
+        }
+
+        @Override
+        public MapOperation createDeleteOperation(String map, Data key, boolean withoutWan) {
+            return isPlain(map)
+                    ? new PlainOperations.Delete(map, key)
+                    : super.createDeleteOperation(map, key, withoutWan);
+        }
+
+        /** In a map without a store, a putTransient is a set. */
+        @Override
+        public MapOperation createPutTransientOperation(String map, Data key, Data value, long ttl, long maxIdle) {
+            return isPlain(map)
+                    ? createSetOperation(map, key, value, ttl, maxIdle)
+                    : super.createPutTransientOperation(map, key, value, ttl, maxIdle);
+        }
+
+        private boolean isPlain(String map) {
+            return StoreArguments.of(service.getMapContainer(map)).store().isPlain();
         }
 
         /**

@@ -5,7 +5,12 @@ package io.throughline.mapstore.row;
  *
  * @param ttlMillis the new time to live, or {@link TimeToLive#NONE}
  */
-public record Expiry(Change change, long ttlMillis) {
+public record Expiry(Change change, long ttlMillis, long maxIdleMillis) {
+
+    /** Only the rows of plain maps have a max-idle time. */
+    public Expiry(Change change, long ttlMillis) {
+        this(change, ttlMillis, TimeToLive.NONE);
+    }
 
     /** The expiry of a delete, and of a put without a time to live. */
     public static final Expiry NONE = new Expiry(Change.WITH_VALUE, TimeToLive.NONE);

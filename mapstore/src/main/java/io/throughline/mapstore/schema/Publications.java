@@ -4,7 +4,6 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.Table.Trait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -74,9 +73,7 @@ final class Publications {
         for (GridMapConfig map : config.createdTables()) {
             Table table = Table.of(map);
             List<String> files = new ArrayList<>(ofEveryMap);
-            if (table.has(Trait.ROW_ENDS)) {
-                files.add(SchemaHistory.EXPIRY_SCRIPT);
-            }
+            files.addAll(SchemaHistory.laterScripts(table));
             compare(map.schema(), files, SchemaHistory.placeholders(table));
         }
         return statements.isEmpty()

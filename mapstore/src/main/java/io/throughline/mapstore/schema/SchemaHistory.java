@@ -38,7 +38,6 @@ final class SchemaHistory {
     private static final Logger log = LoggerFactory.getLogger(SchemaHistory.class);
     static final String TABLE = "flyway_schema_history";
 
-    static final String EXPIRY_SCRIPT = "expiry/column.sql";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
     private static final String FIND = "SELECT FROM pg_namespace WHERE nspname = ?";
 
@@ -84,9 +83,15 @@ final class SchemaHistory {
     /** A map's schema. */
     void migrateMap(Table table) {
         migrate(table.config().schema(), "map", placeholders(table));
-        if (table.has(Trait.ROW_ENDS)) {
-            addExpiryColumn(table.config().schema());
+        laterScripts(table).forEach(file -> runLater(file, table));
+    }
+
+    /** Lists the scripts that a table needs after its migrations, which leave no trace in the history. */
+    static List<String> laterScripts(Table table) {
+        if (table.has(Trait.PLAIN)) {
+            return List.of("expiry/column.sql", "expiry/lifetimes.sql");
         }
+        return table.has(Trait.ROW_ENDS) ? List.of("expiry/column.sql") : List.of();
     }
 
     static Map<String, String> placeholders(Table table) {
@@ -133,9 +138,10 @@ final class SchemaHistory {
     }
 
     /** This is no Flyway callback, because Flyway refuses one that it finds twice, as it does when two jars contain this library. */
-    private void addExpiryColumn(String schema) {
+    private void runLater(String file, Table table) {
+        String schema = table.config().schema();
         try (Connection connection = owner.getConnection()) {
-            run(connection, script(EXPIRY_SCRIPT, Map.of("schema", schema)));
+            run(connection, script(file, placeholders(table)));
         } catch (SQLException e) {
             throw refused(schema, SqlReason.of(e), e);
         }

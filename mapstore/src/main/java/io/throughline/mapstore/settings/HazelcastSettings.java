@@ -51,7 +51,7 @@ public final class HazelcastSettings {
                 continue; // PatternSettings gives it a store without changing what hazelcast.yaml says for other maps.
             }
             if (hazelcast.getMapConfigOrNull(map.name()) == null) {
-                hazelcast.addMapConfig(defaults(base));
+                hazelcast.addMapConfig(map.isPlain() ? defaults(base).setTimeToLiveSeconds(0) : defaults(base));
             }
             useOurStore(hazelcast.getMapConfig(map.name()));
         }
@@ -218,7 +218,7 @@ public final class HazelcastSettings {
     /** How long any map of the grid keeps what it holds. */
     public static Duration longestTtl(Config hazelcast, GridConfig grid) {
         return Duration.ofSeconds(StoredMap.allOf(hazelcast, grid).stream()
-                .mapToInt(map -> map.settings().getTimeToLiveSeconds())
+                .mapToInt(StoredMap::secondsInMemory)
                 .max()
                 .orElse(0));
     }

@@ -104,7 +104,7 @@ final class LeaseSettings {
         for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
             MapConfig config = map.settings();
             String prefix = "map." + map.name() + ".";
-            int ttlSeconds = config.getTimeToLiveSeconds();
+            int ttlSeconds = map.secondsInMemory();
             if (!DISCARDS.contains(config.getMergePolicyConfig().getPolicy())) {
                 unsafe.add(prefix + "merge-policy is "
                         + config.getMergePolicyConfig().getPolicy() + " and should be DiscardMergePolicy: after a split"
@@ -116,7 +116,7 @@ final class LeaseSettings {
                         + ": a put must wait for a silent backup until what that backup holds has expired");
             }
             if (grid.majority() > 1) {
-                judgeMajority(hazelcast, grid, prefix, config, silentSeconds, unsafe);
+                judgeMajority(hazelcast, grid, prefix, map, silentSeconds, unsafe);
             }
         }
         return unsafe;
@@ -157,8 +157,8 @@ final class LeaseSettings {
     }
 
     private static void judgeMajority(
-            Config hazelcast, GridConfig grid, String prefix, MapConfig map, int silentSeconds, List<String> unsafe) {
-        String name = map.getSplitBrainProtectionName();
+            Config hazelcast, GridConfig grid, String prefix, StoredMap map, int silentSeconds, List<String> unsafe) {
+        String name = map.settings().getSplitBrainProtectionName();
         SplitBrainProtectionConfig protection =
                 name == null ? null : hazelcast.getSplitBrainProtectionConfigs().get(name);
         if (protection == null || !Membership.MAJORITY.equals(name) || !protection.isEnabled()) {
@@ -176,7 +176,7 @@ final class LeaseSettings {
         }
         OptionalInt tolerance = RecentlyHeard.toleranceMillisOf(protection.getFunctionImplementation());
         if (tolerance.isPresent()) {
-            judgeLease(path, prefix, tolerance.getAsInt(), map, silentSeconds, unsafe);
+            judgeLease(path, prefix, tolerance.getAsInt(), map.secondsInMemory(), silentSeconds, unsafe);
         } else {
             unsafe.add(path + "recently-active-split-brain-protection is missing: a member that hears nobody must"
                     + " refuse within its heartbeat-tolerance-millis");
@@ -184,10 +184,10 @@ final class LeaseSettings {
     }
 
     private static void judgeLease(
-            String path, String prefix, int toleranceMillis, MapConfig map, int silentSeconds, List<String> unsafe) {
-        if (toleranceMillis + map.getTimeToLiveSeconds() * 1_000L >= silentSeconds * 1_000L) {
+            String path, String prefix, int toleranceMillis, int ttlSeconds, int silentSeconds, List<String> unsafe) {
+        if (toleranceMillis + ttlSeconds * 1_000L >= silentSeconds * 1_000L) {
             unsafe.add(path + "recently-active-split-brain-protection.heartbeat-tolerance-millis (" + toleranceMillis
-                    + ") + " + prefix + "time-to-live-seconds (" + map.getTimeToLiveSeconds() + ") must be less than "
+                    + ") + " + prefix + "time-to-live-seconds (" + ttlSeconds + ") must be less than "
                     + ClusterProperty.MAX_NO_HEARTBEAT_SECONDS.getName() + " (" + silentSeconds
                     + "): a lost owner's copies must have expired before another owner accepts a write");
         }

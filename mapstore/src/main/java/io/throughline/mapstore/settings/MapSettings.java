@@ -36,7 +36,9 @@ final class MapSettings {
     static Verdict judge(MapConfig map, GridMapConfig formats, Duration overlay) {
         MapSettings settings = new MapSettings(map, overlay);
         settings.judgeStore(map.getMapStoreConfig());
-        settings.judgeMemory();
+        if (!formats.isPlain()) {
+            settings.judgeMemory();
+        }
         settings.judgeReads();
         settings.judgeFormats(formats);
         settings.judgeExpiry(formats);
@@ -95,7 +97,7 @@ final class MapSettings {
     }
 
     private void judgeExpiry(GridMapConfig stored) {
-        if (stored.rowsExpire() && map.getMaxIdleSeconds() > 0) {
+        if (stored.rowsExpire() && !stored.isPlain() && map.getMaxIdleSeconds() > 0) {
             refuse(
                     "max-idle-seconds",
                     map.getMaxIdleSeconds(),

@@ -85,6 +85,9 @@ final class PatternSettings implements ConfigPatternMatcher {
             }
         }
         entries.put(COPY + DEFAULT, addStore(HazelcastSettings.defaults(DEFAULT)));
+        if (patterns.declarations().stream().anyMatch(GridMapConfig::isPlain)) {
+            Objects.requireNonNull(entries.get(COPY + DEFAULT)).setTimeToLiveSeconds(0);
+        }
         hazelcast.setConfigPatternMatcher(new PatternSettings(hazelcast.getConfigPatternMatcher(), patterns));
     }
 

@@ -26,4 +26,8 @@ record StoredMap(String name, MapConfig settings, GridMapConfig declaration) {
         return Stream.concat(declared, PatternSettings.storedMaps(hazelcast, grid))
                 .toList();
     }
+
+    int secondsInMemory() {
+        return declaration.secondsInMemory(settings.getTimeToLiveSeconds());
+    }
 }

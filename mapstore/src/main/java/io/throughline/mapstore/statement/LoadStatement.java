@@ -1,6 +1,8 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.Lifetime;
+import io.throughline.mapstore.row.RowTimes;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
@@ -21,9 +23,9 @@ public record LoadStatement(Table table) {
     /**
      * @param columns the value's column for each key that has a value
      * @param sizes the size in bytes of each key's value, also of those that were too large to be among the columns
-     * @param ttls the milliseconds that each entry with an end had left when the query began
+     * @param times those of each entry that is not endless
      */
-    public record Reply(WriterRow writer, Map<Key, Object> columns, Map<Key, Integer> sizes, Map<Key, Long> ttls) {
+    public record Reply(WriterRow writer, Map<Key, Object> columns, Map<Key, Integer> sizes, Map<Key, RowTimes> times) {
 
         /** Whether the rows may be used: a fenced member, or an older epoch, must not fill the cache. */
         public boolean valid(WriterStamp stamp) {
@@ -36,9 +38,9 @@ public record LoadStatement(Table table) {
             all.putAll(later.columns);
             Map<Key, Integer> allSizes = new HashMap<>(sizes);
             allSizes.putAll(later.sizes);
-            Map<Key, Long> allTtls = new HashMap<>(ttls);
-            allTtls.putAll(later.ttls);
-            return new Reply(later.writer, all, allSizes, allTtls);
+            Map<Key, RowTimes> allTimes = new HashMap<>(times);
+            allTimes.putAll(later.times);
+            return new Reply(later.writer, all, allSizes, allTimes);
         }
     }
 
@@ -69,7 +71,8 @@ public record LoadStatement(Table table) {
     Sql withWriter(Sql rows, String condition, WriterStamp stamp, int largest) {
         return Sql.of(
                         "SELECT row.key, CASE WHEN row.bytes <= ? THEN row.value END, writer.epoch, writer.fenced, row.bytes"
-                                + (table.has(Trait.ROW_ENDS) ? ", row.ttl\n" : "\n")
+                                + (table.has(Trait.ROW_ENDS) ? ", row.ttl" : "")
+                                + (table.has(Trait.PLAIN) ? ", row.ttl_ms, row.max_idle_ms, row.age\n" : "\n")
                                 + "FROM throughline.writer AS writer LEFT JOIN LATERAL (" + rows.text()
                                 + " OFFSET 0) AS row ON true\n"
                                 + "WHERE writer.member = ?" + condition)
@@ -82,7 +85,7 @@ public record LoadStatement(Table table) {
         WriterRow writer = WriterRow.MISSING;
         Map<Key, Object> columns = new HashMap<>();
         Map<Key, Integer> sizes = new HashMap<>();
-        Map<Key, Long> ttls = new HashMap<>();
+        Map<Key, RowTimes> times = new HashMap<>();
         while (rows.next()) {
             writer = new WriterRow(rows.getLong(3), rows.getBoolean(4));
             Key key = table.keyType().read(rows, 1);
@@ -90,8 +93,9 @@ public record LoadStatement(Table table) {
                 if (sizes.put(key, rows.getInt(5)) != null) {
                     throw table.foundTwice(key);
                 }
-                if (table.has(Trait.ROW_ENDS) && TimeToLive.ofHazelcast(rows.getLong(6)) != TimeToLive.NONE) {
-                    ttls.put(key, rows.getLong(6));
+                RowTimes found = table.has(Trait.ROW_ENDS) ? timesOf(rows) : null;
+                if (found != null && !found.isEndless()) {
+                    times.put(key, found);
                 }
                 Object column = table.valueType().column().read(rows, 2);
                 if (column != null) {
@@ -99,6 +103,13 @@ public record LoadStatement(Table table) {
                 }
             }
         }
-        return new Reply(writer, columns, sizes, ttls);
+        return new Reply(writer, columns, sizes, times);
+    }
+
+    private RowTimes timesOf(ResultSet row) throws SQLException {
+        long left = TimeToLive.ofHazelcast(row.getLong(6));
+        return table.has(Trait.PLAIN)
+                ? new RowTimes(left, new Lifetime(row.getLong(7), row.getLong(8)), row.getLong(9))
+                : new RowTimes(left, Lifetime.ENDLESS, 0);
     }
 }

@@ -26,8 +26,7 @@ public record BackgroundLoads(MapWiring map) {
         }
         CompletableFuture<@Nullable Object> column = new CompletableFuture<>();
         PendingLoad load = new PendingLoad(row, map.readTimeout(), column);
-        var unused = column.thenApply(
-                        found -> found == null ? null : EndingValue.wrap(map.value(row, found), load.end()))
+        var unused = column.thenApply(found -> found == null ? null : EndingValue.wrap(map.value(row, found), load))
                 .whenComplete(answer);
         return map.lanesOf(row.partition()).submitInBackground(load);
     }

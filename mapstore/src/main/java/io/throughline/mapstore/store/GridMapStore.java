@@ -135,6 +135,12 @@ public final class GridMapStore
     }
 
     @Override
+    public boolean isPlain() {
+        MapWiring wired = map;
+        return wired != null && wired.table().has(Trait.PLAIN);
+    }
+
+    @Override
     public boolean takesRecords() {
         MapWiring wired = map;
         return wired != null && wired.table().config().hasRecords();
@@ -433,7 +439,7 @@ public final class GridMapStore
         try {
             load.await();
             Object column = load.column();
-            return column == null ? null : EndingValue.wrap(map().value(load.address(), column), load.end());
+            return column == null ? null : EndingValue.wrap(map().value(load.address(), column), load);
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
         }

@@ -13,19 +13,20 @@ import org.jspecify.annotations.Nullable;
 final class EntriesBatches implements Table.Batches {
 
     private static final String MANY =
-            "SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[][[, ?::bigint[] ]])";
+            "SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[][[, ?::bigint[] ]]<[, ?::bigint[] ]>)";
 
     /** For a single row, arrays cost PostgreSQL more than plain parameters. */
-    private static final String ONE = "SELECT <<?::text, >>?::{key}, ?::smallint, ?::{value}[[, ?::bigint]]";
+    private static final String ONE =
+            "SELECT <<?::text, >>?::{key}, ?::smallint, ?::{value}[[, ?::bigint]]<[, ?::bigint]>";
 
     /** A plain put leaves {@code not_before} and {@code attempts} as they are. */
     private static final String PUT = """
-            INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at[[, expires_at]])
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns})
             SELECT <<batch.map, >>batch.key, batch.partition, %s, clock_timestamp()[[, %s]]
-            FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl]])
+            FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl]]<[, idle]>)
             WHERE %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
-            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at[[, expires_at = excluded.expires_at]]""";
+            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at{new_end}""";
 
     /**
      * A row takes an attempt unless the deadline has passed, or the row has taken a later direct write or this same operation. An
@@ -33,14 +34,14 @@ final class EntriesBatches implements Table.Batches {
      * the deadline reaches the update branch, which sees only the table's columns.
      */
     private static final String ATTEMPT = """
-            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at[[, expires_at]])
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
             SELECT <<batch.map, >>batch.key, batch.partition, %s, -batch.deadline, %s, clock_timestamp()[[, %s]]
-            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]?::bigint[], ?::bigint[])
-                AS batch (<<map, >>key, partition, value, [[ttl, ]]deadline, id)
+            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[], ?::bigint[])
+                AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>deadline, id)
             WHERE batch.deadline BETWEEN %s AND %s + ? AND %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
             SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
-                attempts = %s[[, expires_at = excluded.expires_at]]
+                attempts = %s{new_end}
             WHERE row.not_before < -excluded.not_before AND %s""";
 
     /** {@link #ATTEMPT} has locked every row, including those that refused, so this query sees what it decided on. */
@@ -67,8 +68,8 @@ final class EntriesBatches implements Table.Batches {
     /** PostgreSQL checks each condition again on a row for which it has waited, so no other write can come between. */
     private static final String CONDITIONAL = """
             WITH batch AS MATERIALIZED (
-                SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]?::bigint[])
-                    WITH ORDINALITY AS batch (<<map, >>key, partition, value, [[ttl, ]]expected, number)
+                SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[])
+                    WITH ORDINALITY AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>expected, number)
                 WHERE %1$s{and_knows_ends}),
             deleted AS (
                 DELETE FROM {table} AS row USING batch
@@ -76,16 +77,16 @@ final class EntriesBatches implements Table.Batches {
                 RETURNING batch.number),
             updated AS (
                 UPDATE {table} AS row SET partition = batch.partition, value = %4$s, written_at = clock_timestamp()
-                    [[, expires_at = CASE WHEN batch.ttl < 0 THEN row.expires_at ELSE %5$s END]]
+                    [[, %7$s]]
                 FROM batch
                 WHERE %2$s AND %3$s = batch.expected AND (batch.value IS NOT NULL OR row.not_before > 0 OR row.attempts IS NOT NULL)
                 RETURNING batch.number),
             inserted AS (
-                INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at[[, expires_at]])
+                INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns})
                 SELECT <<batch.map, >>batch.key, batch.partition, %4$s, clock_timestamp()[[, %5$s]]
                 FROM batch WHERE batch.expected = %6$s AND batch.value IS NOT NULL
                 ON CONFLICT (<<map, >>key) DO UPDATE SET partition = excluded.partition, value = excluded.value,
-                    written_at = excluded.written_at[[, expires_at = excluded.expires_at]]
+                    written_at = excluded.written_at{new_end}
                 WHERE NOT ({row.live})
                 RETURNING <<row.map, >>row.key)
             SELECT number FROM batch WHERE CASE
@@ -106,7 +107,7 @@ final class EntriesBatches implements Table.Batches {
 
     EntriesBatches(EntriesLayout layout) {
         String value = layout.value().fromParameter("batch.value");
-        String end = EntriesLayout.endAfter("batch.ttl");
+        String end = layout.endValues("batch.ttl", "batch.idle");
         this.layout = layout;
         this.putOne = layout.fill(PUT.formatted(value, end, ONE, MAY_WRITE));
         this.putMany = layout.fill(PUT.formatted(value, end, MANY, MAY_WRITE));
@@ -126,7 +127,10 @@ final class EntriesBatches implements Table.Batches {
         Sql sql = layout.withKey(Sql.of(putOne), row.address().key())
                 .with(partition(row))
                 .with(layout.value(), column(row));
-        return layout.rowsExpire() ? sql.with(row.expiry().ttlMillis()) : sql;
+        if (layout.rowsExpire()) {
+            sql.with(row.expiry().ttlMillis());
+        }
+        return layout.plain() ? sql.with(row.expiry().maxIdleMillis()) : sql;
     }
 
     @Override
@@ -158,8 +162,9 @@ final class EntriesBatches implements Table.Batches {
                     "<<row.map = batch.map AND >>row.key = batch.key AND {row.live}",
                     Fingerprint.inSql(layout.value().asBytes("row.value")),
                     layout.value().fromParameter("batch.value"),
-                    EntriesLayout.endAfter("batch.ttl"),
-                    Fingerprint.ABSENT));
+                    layout.endValues("batch.ttl", "batch.idle"),
+                    Fingerprint.ABSENT,
+                    layout.setOrKeepEnd("batch.ttl", "batch.idle")));
             conditional = text;
         }
         return withRows(Sql.of(text), rows)
@@ -174,7 +179,7 @@ final class EntriesBatches implements Table.Batches {
                         rows.stream()
                                 .<@Nullable Object>map(EntriesBatches::column)
                                 .toList());
-        return layout.rowsExpire() ? sql.withArray("int8", EntriesEnds.timesToLive(rows)) : sql;
+        return layout.withTimesOf(sql, rows);
     }
 
     private static short partition(RowWrite row) {

@@ -26,22 +26,23 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     private static final String MAY_WRITE =
             "given.deadline <= " + NOW + " + ? AND " + SqlTerms.MAY_WRITE + "{and_knows_ends}";
 
-    private static final String END = EntriesLayout.endAfter("given.ttl");
+    /** A client does not know the lifetime of a plain map, and leaves it to {@link EntriesLifetimes#complete}. */
+    private static final String OF_THE_MAP = "NULL::bigint";
 
     private static final String PUT = """
-            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at[[, expires_at]])
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
             SELECT <<given.map, >>given.key, given.partition, given.value, given.deadline, %s, clock_timestamp()[[, %s]]
             FROM %s
             WHERE %s
             ON CONFLICT (<<map, >>key) DO UPDATE
             SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
-                not_before = excluded.not_before, attempts = %s[[, expires_at = excluded.expires_at]]
+                not_before = excluded.not_before, attempts = %s{new_end}
             WHERE row.not_before < excluded.not_before AND %s AND %s""";
 
     private static final String REPLACE = """
             UPDATE {table} AS row
             SET partition = given.partition, value = given.value, written_at = clock_timestamp(),
-                not_before = given.deadline, attempts = (%s || row.attempts)[1:%s][[, expires_at = %s]]
+                not_before = given.deadline, attempts = (%s || row.attempts)[1:%s][[, %s]]
             FROM %s
             WHERE <<row.map = given.map AND >>row.key = given.key AND %s
                 AND row.not_before < given.deadline
@@ -64,14 +65,21 @@ final class EntriesDirectWrites implements Table.DirectWrites {
         String given = GIVEN.formatted(layout.value().sqlName());
         String taken = RowGuard.takenNow("given.id");
         String value = layout.value().asWritten("row.value");
+        String ttl = layout.plain() ? "nullif(given.ttl, 0)" : "given.ttl";
         this.layout = layout;
         this.seal = layout.fill(SEAL.formatted(NOW));
         this.put = layout.fill(PUT.formatted(
-                taken, END, given, MAY_WRITE, RowGuard.REMEMBER, RowGuard.NOT_TAKEN, RowGuard.NOT_FORGOTTEN));
+                taken,
+                layout.endValues(ttl, OF_THE_MAP),
+                given,
+                MAY_WRITE,
+                RowGuard.REMEMBER,
+                RowGuard.NOT_TAKEN,
+                RowGuard.NOT_FORGOTTEN));
         this.replace = layout.fill(REPLACE.formatted(
                 taken,
                 RowGuard.REMEMBERED,
-                END,
+                layout.setEnd(ttl, OF_THE_MAP),
                 given,
                 MAY_WRITE,
                 RowGuard.NOT_FORGOTTEN,

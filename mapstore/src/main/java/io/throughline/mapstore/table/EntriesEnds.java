@@ -2,7 +2,6 @@ package io.throughline.mapstore.table;
 
 import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
 
-import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.Key;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -32,12 +31,12 @@ final class EntriesEnds implements Table.Ends {
             RETURNING key, %s<<, map>>""";
 
     /**
-     * Changes one column of rows that the member has just seen alive. Such a write counts as done at that moment, so it applies even if
+     * Changes the values or the ends of rows that the member has just seen alive. Such a write counts as done at that moment, so it applies even if
      * the row has expired since. The purge cannot have come between, because it waits in the same partition's queue.
      */
     private static final String CHANGE = """
-            UPDATE {table} AS row SET %s = %s, written_at = clock_timestamp()
-            FROM unnest(<<?::text[], >>?::{key}[], ?::%s[]) AS batch (<<map, >>key, given)
+            UPDATE {table} AS row SET %s, written_at = clock_timestamp()
+            FROM unnest(<<?::text[], >>?::{key}[], %s) AS batch (<<map, >>key, %s)
             WHERE <<row.map = batch.map AND >>row.key = batch.key AND row.value IS NOT NULL AND %s{and_knows_ends}""";
 
     private static final String EXPIRED = """
@@ -55,19 +54,10 @@ final class EntriesEnds implements Table.Ends {
         this.layout = layout;
         this.declaredMap = declaredMap;
         this.expire = layout.fill(EXPIRE.formatted(MAY_WRITE, layout.value().asWritten("old_value")));
-        this.changeValues = layout.fill(
-                CHANGE.formatted("value", layout.value().fromParameter("batch.given"), "{value}", MAY_WRITE));
-        this.changeEnds =
-                layout.fill(CHANGE.formatted("expires_at", EntriesLayout.endAfter("batch.given"), "bigint", MAY_WRITE));
-    }
-
-    /** A write that keeps its row's end has -1. */
-    static Long[] timesToLive(List<RowWrite> rows) {
-        return rows.stream()
-                .map(row -> row.expiry().change() == Expiry.Change.KEPT
-                        ? -1
-                        : row.expiry().ttlMillis())
-                .toArray(Long[]::new);
+        this.changeValues = layout.fill(CHANGE.formatted(
+                "value = " + layout.value().fromParameter("batch.given"), "?::{value}[]", "given", MAY_WRITE));
+        this.changeEnds = layout.fill(CHANGE.formatted(
+                layout.setEnd("batch.ttl", "batch.idle"), "?::bigint[]<[, ?::bigint[] ]>", "ttl<[, idle]>", MAY_WRITE));
     }
 
     @Override
@@ -87,7 +77,7 @@ final class EntriesEnds implements Table.Ends {
 
     @Override
     public Sql changeEnds(List<RowWrite> rows) {
-        return layout.withKeysOf(Sql.of(changeEnds), rows).withArray("int8", timesToLive(rows));
+        return layout.withTimesOf(layout.withKeysOf(Sql.of(changeEnds), rows), rows);
     }
 
     @Override

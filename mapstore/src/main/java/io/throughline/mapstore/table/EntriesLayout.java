@@ -1,12 +1,17 @@
 package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.row.ColumnType;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.ValueType;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +20,26 @@ import org.jspecify.annotations.Nullable;
  * @param name the table's name as it stands in SQL
  * @param map the map's name if the table holds all maps of a pattern, and otherwise null
  * @param rowsExpire whether the table has the column {@code expires_at}
+ * @param plain whether it also has the columns of a {@link Lifetime}
  */
 record EntriesLayout(
         String name,
         KeyType keyType,
         ValueType valueType,
         @Nullable String map,
-        boolean rowsExpire) {
+        boolean rowsExpire,
+        boolean plain) {
 
     private static final Pattern IF_SHARED = Pattern.compile("<<(.*?)>>");
 
     private static final Pattern IF_ROWS_EXPIRE = Pattern.compile("\\[\\[(.*?)]]");
+
+    private static final Pattern IF_PLAIN = Pattern.compile("<\\[(.*?)]>");
+
+    private static final String END_COLUMNS = "[[, expires_at]]<[, ttl_ms, max_idle_ms, ttl_start]>";
+
+    private static final String NEW_END = "[[, expires_at = excluded.expires_at]]"
+            + "<[, ttl_ms = excluded.ttl_ms, max_idle_ms = excluded.max_idle_ms, ttl_start = excluded.ttl_start]>";
 
     /** With the time of the transaction's start, all statements of a direct write agree on whether the row has expired. */
     private static final String LIVE =
@@ -34,6 +48,8 @@ record EntriesLayout(
     /** Without this setting, the constraint of {@code sql/expiry} refuses a write that leaves an end in its row. */
     private static final String KNOWS_ENDS =
             "[[ AND set_config('throughline.entry_ttl', '{table}', true) IS NOT NULL]]";
+
+    private static final String CLOCK = "clock_timestamp()";
 
     private static final String KEYS = "key = ANY (?::{key}[])";
 
@@ -54,7 +70,9 @@ record EntriesLayout(
     /**
      * Replaces {@code {table}} with the table's name, {@code {key}} and {@code {value}} with the types of their parameters, and
      * {@code {keys}} with the condition for a list of keys. Text between {@code <<} and {@code >>} is kept only for a shared table, and
-     * text between {@code [[} and {@code ]]} only if rows expire.
+     * text between {@code [[} and {@code ]]} only if rows expire. Text between {@code <[} and {@code ]>} is kept only for a
+     * plain map. {@code {end_columns}} continues a list of columns with those of {@link #endValues}, and {@code {new_end}} continues the
+     * assignments of an upsert with them.
      *
      * <p>{@code {live}} becomes the condition for a row that has an entry, and {@code {row.live}} the same for the alias {@code row}. Put
      * them in parentheses to negate them. A write that may leave an end in its row must append {@code {and_knows_ends}} to its condition.
@@ -62,7 +80,10 @@ record EntriesLayout(
     String fill(String sql) {
         String expanded = sql.replace("{live}", LIVE.formatted(""))
                 .replace("{row.live}", LIVE.formatted("row."))
-                .replace("{and_knows_ends}", KNOWS_ENDS);
+                .replace("{and_knows_ends}", KNOWS_ENDS)
+                .replace("{end_columns}", END_COLUMNS)
+                .replace("{new_end}", NEW_END);
+        expanded = IF_PLAIN.matcher(expanded).replaceAll(plain ? "$1" : "");
         return IF_SHARED
                 .matcher(IF_ROWS_EXPIRE.matcher(expanded).replaceAll(rowsExpire ? "$1" : ""))
                 .replaceAll(map == null ? "" : "$1")
@@ -72,9 +93,69 @@ record EntriesLayout(
                 .replace("{table}", name);
     }
 
-    /** Returns SQL for the end of an entry that is written now, with a time to live in milliseconds. It is null for 0. */
-    static String endAfter(String ttl) {
-        return "clock_timestamp() + nullif(" + ttl + ", 0) * interval '1 millisecond'";
+    /** Returns SQL for the values of {@code {end_columns}} in a row that is written now, with times as in a {@link Lifetime}. */
+    String endValues(String ttl, String maxIdle) {
+        return String.join(", ", ends(ttl, maxIdle).values());
+    }
+
+    /** Returns {@link #endValues} as assignments. */
+    String setEnd(String ttl, String maxIdle) {
+        return ends(ttl, maxIdle).entrySet().stream()
+                .map(end -> end.getKey() + " = " + end.getValue())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** As {@link #setEnd}, but a negative time to live keeps what the alias {@code row} has. */
+    String setOrKeepEnd(String ttl, String maxIdle) {
+        return ends(ttl, maxIdle).entrySet().stream()
+                .map(end -> "%1$s = CASE WHEN %2$s < 0 THEN row.%1$s ELSE %3$s END"
+                        .formatted(end.getKey(), ttl, end.getValue()))
+                .collect(Collectors.joining(", "));
+    }
+
+    private Map<String, String> ends(String ttl, String maxIdle) {
+        if (!plain) {
+            return Map.of("expires_at", after(CLOCK, ttl));
+        }
+        Map<String, String> ends = new LinkedHashMap<>();
+        ends.put("expires_at", endIfUsedNow(CLOCK, ttl, maxIdle));
+        ends.put("ttl_ms", ttl);
+        ends.put("max_idle_ms", maxIdle);
+        ends.put("ttl_start", CLOCK);
+        return ends;
+    }
+
+    /** Returns {@link Lifetime#end} in SQL, where it is null for a permanent entry. */
+    static String endIfUsedNow(String written, String ttl, String maxIdle) {
+        return "least(%s, %s + least(greatest(%s / %s, %s), %s) * interval '1 millisecond')"
+                .formatted(
+                        after(written, ttl),
+                        after(CLOCK, maxIdle),
+                        maxIdle,
+                        Lifetime.GRACE_DIVISOR,
+                        Lifetime.LEAST_GRACE_MILLIS,
+                        Lifetime.MOST_GRACE_MILLIS);
+    }
+
+    private static String after(String start, String millis) {
+        return start + " + nullif(" + millis + ", 0) * interval '1 millisecond'";
+    }
+
+    /** Adds an array for each time that the table's rows have. The time to live of a write that keeps its row's end is -1. */
+    Sql withTimesOf(Sql sql, List<RowWrite> rows) {
+        if (rowsExpire) {
+            sql.withArray(
+                    "int8",
+                    rows.stream()
+                            .map(RowWrite::expiry)
+                            .map(expiry -> expiry.change() == Expiry.Change.KEPT ? -1 : expiry.ttlMillis())
+                            .toArray(Long[]::new));
+        }
+        return plain
+                ? sql.withArray(
+                        "int8",
+                        rows.stream().map(row -> row.expiry().maxIdleMillis()).toArray(Long[]::new))
+                : sql;
     }
 
     /** Adds the map's name as the next parameter if the table is shared. */

@@ -13,7 +13,7 @@ final class EntriesReads implements Table.Reads {
      * the whole index. {@code OFFSET 0} keeps it from doing so, and each key gets its own search.
      */
     private static final String FROM_SHARED = " FROM unnest(?::text[], ?::{key}[]) AS wanted (wanted_map, wanted_key),"
-            + " LATERAL (SELECT xmin, key, value[[, expires_at]] FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
+            + " LATERAL (SELECT xmin, key, value{end_columns} FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
             + " WHERE {live}";
 
     private static final String OLDER = " AND age(entry.xmin) > age(?::xid)";
@@ -25,6 +25,11 @@ final class EntriesReads implements Table.Reads {
     /** {@code least} ignores the null of a permanent row. Subtracting the timestamps themselves would fail for {@code infinity}. */
     private static final String TTL =
             "[[, ceil(least(extract(epoch FROM expires_at) - extract(epoch FROM now()), 2147483647) * 1000)::bigint AS ttl]]";
+
+    /** An end that SQL has set stands in place of the map's time to live. */
+    private static final String LIFETIME =
+            "<[, coalesce(ttl_ms, -(expires_at IS NULL)::int) AS ttl_ms, coalesce(max_idle_ms, -1) AS max_idle_ms,"
+                    + " (extract(epoch FROM now() - ttl_start) * 1000)::bigint AS age]>";
 
     private final EntriesLayout layout;
     private final String onStandby;
@@ -39,7 +44,8 @@ final class EntriesReads implements Table.Reads {
         String query = "SELECT key, " + layout.value().asWritten("value") + from;
         this.values = layout.fill(query);
         this.valuesEvenIfExpired = layout.fill(query.replace("{live}", "value IS NOT NULL"));
-        this.withSizes = layout.fill("SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + from);
+        this.withSizes = layout.fill(
+                "SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + LIFETIME + from);
     }
 
     @Override

@@ -35,7 +35,8 @@ public final class EntriesTable implements Table {
                 KeyType.of(config.keyFormat()),
                 ValueType.of(config.valueFormat()),
                 config.sharesTable() ? config.name() : null,
-                config.rowsExpire());
+                config.rowsExpire(),
+                config.isPlain());
         this.batches = new EntriesBatches(layout);
         this.directWrites = new EntriesDirectWrites(layout);
         this.reads = new EntriesReads(layout);
@@ -52,6 +53,7 @@ public final class EntriesTable implements Table {
         return switch (trait) {
             case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> false;
             case ROW_ENDS -> layout.rowsExpire();
+            case PLAIN -> layout.plain();
             case CHANGE_NOTES, OTHER_WRITERS -> config.isWatched();
         };
     }
@@ -78,6 +80,11 @@ public final class EntriesTable implements Table {
         if (config.rowsExpire()) {
             columns.put("expires_at", "timestamp with time zone");
         }
+        if (layout.plain()) {
+            columns.put("ttl_ms", "bigint");
+            columns.put("max_idle_ms", "bigint");
+            columns.put("ttl_start", "timestamp with time zone");
+        }
         return columns;
     }
 
@@ -99,6 +106,11 @@ public final class EntriesTable implements Table {
     @Override
     public Ends ends() {
         return Objects.requireNonNull(ends, "the map lacks entry-ttl: row");
+    }
+
+    @Override
+    public Lifetimes lifetimes() {
+        return new EntriesLifetimes(layout, config.name());
     }
 
     @Override

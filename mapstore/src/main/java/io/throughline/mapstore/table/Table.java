@@ -8,6 +8,7 @@ import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.row.ValueType;
 import java.sql.Connection;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,8 @@ public interface Table {
         CHANGING_COLUMNS,
         /** Each row can have an end, after which its entry is absent. */
         ROW_ENDS,
+        /** The map has {@code semantics: plain}. Each row also has a {@link Lifetime}, and an application's eviction deletes it. */
+        PLAIN,
         /** Other programs are expected to write too, so the row decides each write that depends on a value. */
         OTHER_WRITERS,
         /** The triggers of the change feed are on the table. */
@@ -114,6 +118,11 @@ public interface Table {
     /** Only a table with {@link Trait#COMPUTED_ROWS} may be asked for this. */
     default UserBatches computedRows() {
         throw new UnsupportedOperationException("the rows of " + name() + " hold what was put");
+    }
+
+    /** Only a table with {@link Trait#PLAIN} may be asked for this. */
+    default Lifetimes lifetimes() {
+        throw new UnsupportedOperationException(name() + " is not the table of a plain map");
     }
 
     /** Only a table with {@link Trait#ROW_ENDS} may be asked for this. */
@@ -213,6 +222,21 @@ public interface Table {
 
         /** Finds expired entries of all maps in the table, those that expired first before the others. */
         List<ExpiredKey> expired(Connection connection, Collection<Integer> partitions, int skipped, int limit)
+                throws SQLException;
+    }
+
+    /** Maintains the ends of a plain map's rows. Both methods work on all maps in the table, and wait for no row lock and no standby. */
+    interface Lifetimes {
+
+        /** Moves the ends of entries that were read, as far as their max-idle times allow. Returns those whose rows were locked. */
+        List<RowAddress> renew(Connection connection, List<RowAddress> rows) throws SQLException;
+
+        /**
+         * Gives their map's lifetime to some of the rows that a resilient client or SQL has written, which do not know that lifetime.
+         *
+         * @return whether more such rows may be waiting
+         */
+        boolean complete(Connection connection, Collection<Integer> partitions, Function<String, Lifetime> ofMap)
                 throws SQLException;
     }
 

@@ -26,7 +26,7 @@ record UserExport(UserLayout layout, ValueType valueType) implements Table.Expor
         // Without an order of its own, the subquery would be read whole and then sorted.
         String rows = "(SELECT " + layout.readKey() + " AS key, " + layout.document() + " AS value" + layout.entries()
                 + " ORDER BY 1) AS entries";
-        new EntriesExport(new EntriesLayout(rows, layout.keyType(), valueType, null, false))
+        new EntriesExport(new EntriesLayout(rows, layout.keyType(), valueType, null, false, false))
                 .read(connection, range, entries);
     }
 }

@@ -59,7 +59,7 @@ final class UserTable implements Table {
     static boolean has(GridMapConfig config, boolean readOnly, Trait trait) {
         return switch (trait) {
             case COMPUTED_ROWS, PARTIAL_PUTS, CONSTRAINTS, CHANGING_COLUMNS -> true;
-            case ROW_ENDS -> false;
+            case ROW_ENDS, PLAIN -> false;
             case OTHER_WRITERS -> !readOnly;
             case CHANGE_NOTES -> config.isWatched();
         };

@@ -46,7 +46,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** What becomes of a batch while its shard can't be reached. */
 class BatchWriterTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final int MINE = 1;
     private static final int ON_ITS_WAY = 2;

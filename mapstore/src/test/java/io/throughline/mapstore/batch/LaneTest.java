@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class LaneTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     private final List<List<String>> batches = new CopyOnWriteArrayList<>();
     private final Set<String> onTheirWay = ConcurrentHashMap.newKeySet();

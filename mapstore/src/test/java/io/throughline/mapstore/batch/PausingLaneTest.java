@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class PausingLaneTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int ROUNDS = 10;
     private static final int ROWS = 8;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class PendingWriteTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /**
      * Where only a backup has moved, an attempt that was stored runs again at the same owner. If that has no room for it then, "refused" would

@@ -47,7 +47,7 @@ class RefillsTest {
     private static final int CLIENTS = 4;
     private static final String NO_ANSWER = "no answer";
     private static final StandbyLoadStatement KV =
-            new StandbyLoadStatement(Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 100)));
+            new StandbyLoadStatement(Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)));
 
     private GridDatabase database;
     private EmbeddedGrid grid;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class SideLanesTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final TimeLimits LIMITS = new TimeLimits(Duration.ofSeconds(5));
 
     private static RowAddress row(String key) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class StackedStoresTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int BATCH_LIMIT = 100;
     private static final Duration LONG = Duration.ofSeconds(30);
 

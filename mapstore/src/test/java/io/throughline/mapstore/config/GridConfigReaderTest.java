@@ -62,7 +62,7 @@ class GridConfigReaderTest {
                         new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
                         new FallbackConfig(
                                 Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 1_000),
-                        List.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1024 * 1024)),
+                        List.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1024 * 1024)),
                         null,
                         ConsoleConfig.DEFAULT,
                         Durability.STANDBYS,
@@ -141,7 +141,8 @@ class GridConfigReaderTest {
                                         EntryTtl.MEMORY,
                                         null,
                                         OutsideWrites.AFTER_TTL,
-                                        Duration.ZERO),
+                                        Duration.ZERO,
+                                        Semantics.CACHE),
                                 new GridMapConfig(
                                         "prices",
                                         ValueFormat.TEXT,
@@ -156,7 +157,8 @@ class GridConfigReaderTest {
                                         EntryTtl.MEMORY,
                                         null,
                                         OutsideWrites.AFTER_TTL,
-                                        Duration.ZERO)),
+                                        Duration.ZERO,
+                                        Semantics.CACHE)),
                         UndeclaredMaps.MEMORY,
                         new ConsoleConfig(false, true),
                         Durability.STANDBYS,

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     private static final long NOW = 1_000_000;
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 100));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100));
 
     private static Verdict verdict(Kind kind, DirectReply reply, long deadline) {
         return verdict(kind, reply, deadline, Long.MAX_VALUE);

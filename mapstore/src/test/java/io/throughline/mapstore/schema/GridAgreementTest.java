@@ -247,7 +247,7 @@ class GridAgreementTest {
                 new ReadConfig(second, 1, 1, 1),
                 new AttemptsConfig(second, second),
                 new FallbackConfig(second, second, second, 1, 1),
-                List.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1)),
+                List.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1)),
                 null,
                 ConsoleConfig.DEFAULT,
                 Durability.STANDBYS,

@@ -30,6 +30,7 @@ import io.throughline.mapstore.config.OnDegraded;
 import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadConfig;
 import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
 import io.throughline.mapstore.config.UndeclaredMaps;
@@ -69,8 +70,8 @@ class HazelcastSettingsTest {
             new AttemptsConfig(Duration.ofMinutes(1), Duration.ofHours(1)),
             new FallbackConfig(Duration.ofMillis(250), Duration.ofSeconds(15), Duration.ofSeconds(5), 4, 1_000),
             List.of(
-                    GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20),
-                    GridMapConfig.plain("orders@eu", ValueFormat.TEXT, "orders_eu", 1 << 20)),
+                    GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20),
+                    GridMapConfig.withDefaults("orders@eu", ValueFormat.TEXT, "orders_eu", 1 << 20)),
             UndeclaredMaps.REFUSE,
             ConsoleConfig.DEFAULT,
             Durability.STANDBYS,
@@ -279,7 +280,8 @@ class HazelcastSettingsTest {
                 kv.entryTtl(),
                 null,
                 OutsideWrites.SEEN_AT_ONCE,
-                keepFor);
+                keepFor,
+                Semantics.CACHE);
     }
 
     private static MetadataPolicy metadataOf(GridMapConfig map) {

@@ -32,7 +32,7 @@ final class CheckCost {
     private static final int KEYS = 20_000;
     private static final String VALUE = "v".repeat(200);
     static final UUID MEMBER = new UUID(1, 2);
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /** The statements, each with one thing more than the one before it. */
     private enum Variant {

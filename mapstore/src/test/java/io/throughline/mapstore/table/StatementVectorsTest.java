@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.MapPattern;
 import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.UserTableConfig;
@@ -64,7 +65,8 @@ class StatementVectorsTest {
                         EntryTtl.MEMORY,
                         null,
                         OutsideWrites.AFTER_TTL,
-                        Duration.ZERO),
+                        Duration.ZERO,
+                        Semantics.CACHE),
                 actual.putObject("pattern, text keys, text values"));
         describe(expiring("m", ValueFormat.TEXT, null), actual.putObject("expiring, text keys, text values"));
         describe(expiring("m", ValueFormat.JSON, null), actual.putObject("expiring, text keys, json values"));
@@ -117,7 +119,8 @@ class StatementVectorsTest {
                 EntryTtl.MEMORY,
                 new UserTableConfig("t", null, "shard-1", false, false, null, Map.of(), shape),
                 OutsideWrites.AFTER_TTL,
-                Duration.ZERO);
+                Duration.ZERO,
+                Semantics.CACHE);
     }
 
     private static GridMapConfig expiring(String name, ValueFormat format, @Nullable MapPattern pattern) {
@@ -135,7 +138,8 @@ class StatementVectorsTest {
                 EntryTtl.ROW,
                 null,
                 OutsideWrites.AFTER_TTL,
-                Duration.ZERO);
+                Duration.ZERO,
+                Semantics.CACHE);
     }
 
     private void describe(KeyFormat keyFormat, ValueFormat valueFormat, ObjectNode all) throws IOException {
@@ -155,7 +159,8 @@ class StatementVectorsTest {
                         EntryTtl.MEMORY,
                         null,
                         OutsideWrites.AFTER_TTL,
-                        Duration.ZERO),
+                        Duration.ZERO,
+                        Semantics.CACHE),
                 statements);
     }
 

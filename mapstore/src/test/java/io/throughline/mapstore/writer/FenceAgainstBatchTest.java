@@ -50,7 +50,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class FenceAgainstBatchTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int ROWS = 16;
 
     private GridDatabase database;

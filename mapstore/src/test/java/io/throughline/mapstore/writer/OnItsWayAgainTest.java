@@ -58,7 +58,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 class OnItsWayAgainTest {
 
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final int PARTITION = 2;
 

@@ -44,7 +44,7 @@ public final class AttemptAnswers {
                 new RowWrite(
                         RowAddress.of(
                                 Verb.PUT,
-                                Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 100)),
+                                Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)),
                                 "k",
                                 0,
                                 "shard-1"),

@@ -34,7 +34,11 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
     private static final DirectWrite ANY_PUT = new DirectWrite(
             Kind.PUT,
             RowAddress.of(
-                    Verb.PUT, Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 100)), "k", 0, "shard-1"),
+                    Verb.PUT,
+                    Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)),
+                    "k",
+                    0,
+                    "shard-1"),
             null,
             null,
             2);

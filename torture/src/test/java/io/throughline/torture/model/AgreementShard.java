@@ -27,7 +27,7 @@ import java.util.UUID;
 /** A real shard with rows as the model describes them. */
 final class AgreementShard implements AutoCloseable {
 
-    static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 100));
+    static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100));
     static final WriterStamp STAMP = new WriterStamp(new UUID(1, 2), 0);
 
     private static final String NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";

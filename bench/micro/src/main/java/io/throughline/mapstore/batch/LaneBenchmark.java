@@ -44,7 +44,7 @@ public class LaneBenchmark {
     private static final int CALLERS = 64;
     private static final int STORES = 4_096;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Table KV = Table.of(GridMapConfig.plain("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /** Where it takes no time the lane sleeps between two stores. */
     @Param({"0", "100"})

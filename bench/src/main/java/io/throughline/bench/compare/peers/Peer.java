@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.OutsideWrites;
 import io.throughline.mapstore.config.ReadFrom;
+import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.direct.KeyPartition;
@@ -148,8 +149,9 @@ public enum Peer {
                         EntryTtl.MEMORY,
                         null,
                         OutsideWrites.AFTER_TTL,
-                        Duration.ZERO)
-                : GridMapConfig.plain(mapName(), ValueFormat.TEXT, schema(), MAX_VALUE_BYTES);
+                        Duration.ZERO,
+                        Semantics.CACHE)
+                : GridMapConfig.withDefaults(mapName(), ValueFormat.TEXT, schema(), MAX_VALUE_BYTES);
     }
 
     /** Returns the partition of the key that has this name. All rows of a table of ten columns are where partition 0 is. */

@@ -5,6 +5,8 @@ import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadataImpl;
 import com.hazelcast.map.impl.recordstore.expiry.ExpirySystemImpl;
+import io.throughline.mapstore.row.Lifetime;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets entries expire to the millisecond. Hazelcast 5.7.0 rounds an entry's end down to a whole second, and answers a get with null if
@@ -32,6 +34,8 @@ final class ExactExpiry extends ExpirySystemImpl {
 
         private volatile long copyEnd;
         private volatile long rowEnd;
+        private @Nullable Lifetime lifetime;
+        private long written;
 
         @Override
         public long getExpirationTime() {
@@ -43,6 +47,7 @@ final class ExactExpiry extends ExpirySystemImpl {
         public ExpiryMetadata setExpirationTime(long expirationTime) {
             copyEnd = expirationTime;
             rowEnd = expirationTime;
+            lifetime = null;
             return super.setExpirationTime(expirationTime);
         }
 
@@ -53,6 +58,33 @@ final class ExactExpiry extends ExpirySystemImpl {
         void rowEndsAt(long end) {
             setExpirationTime(Math.min(copyEnd, end));
             rowEnd = end;
+        }
+
+        void rowLives(Lifetime known, long since) {
+            lifetime = known.equals(Lifetime.ENDLESS) ? Lifetime.ENDLESS : known;
+            written = since;
+        }
+
+        /** Returns null for a copy that has come from another member. */
+        @Nullable
+        Lifetime lifetime() {
+            return lifetime;
+        }
+
+        long written() {
+            return written;
+        }
+
+        /** Notes a read, and tells whether it must move the row's end. The copy keeps its own end, because that write may fail. */
+        boolean renewsRow(long now) {
+            if (lifetime == null) {
+                return true;
+            }
+            if (!lifetime.needsRenewal(written, rowEnd, now)) {
+                return false;
+            }
+            rowEnd = lifetime.end(written, now);
+            return true;
         }
     }
 }

@@ -16,6 +16,7 @@ import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Expiry;
+import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import io.throughline.mapstore.store.EndingValue;
 import io.throughline.mapstore.store.TimedWrite;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A copy that leaves memory is no event for listeners. They hear {@code expired} when the row is purged ({@link RowEnds}).
  */
 @SuppressWarnings("rawtypes") // as Hazelcast's
-final class ExpiringRecordStore extends GridRecordStore {
+class ExpiringRecordStore extends GridRecordStore {
 
     /** Stands for the time to live of a write that keeps its row's end. Hazelcast treats it like any negative time, as unset. */
     static final long KEPT = Long.MIN_VALUE + 1;
@@ -58,15 +59,29 @@ final class ExpiringRecordStore extends GridRecordStore {
     /** Joins a value with the time to live of its operation. */
     @Override
     protected TimedWrite forStore(Object value, long ttl) {
-        return new TimedWrite(
-                value, ttl == KEPT ? Expiry.KEPT : new Expiry(Expiry.Change.WITH_VALUE, TimeToLive.ofHazelcast(ttl)));
+        return new TimedWrite(value, expiry(Expiry.Change.WITH_VALUE, ttl, Record.UNSET));
+    }
+
+    Expiry expiry(Expiry.Change change, long ttl, long maxIdle) {
+        Lifetime lifetime = lifetime(ttl, maxIdle);
+        return ttl == KEPT ? Expiry.KEPT : new Expiry(change, lifetime.ttlMillis(), lifetime.maxIdleMillis());
+    }
+
+    /** Returns the lifetime of a row that is written by a call with these times. */
+    Lifetime lifetime(long ttl, long maxIdle) {
+        return new Lifetime(TimeToLive.ofHazelcast(ttl), TimeToLive.NONE);
+    }
+
+    /** Returns how long memory holds a copy. By default, that is the map's time to live. */
+    long copyTtl() {
+        return Record.UNSET;
     }
 
     /** Returns the value that goes into memory. */
     @Override
     public Object putIntoMapStore0(Data key, Object newValue, long ttl, long maxIdle, long now, UUID transaction) {
         Object value = StoreArguments.of(mapContainer).value(newValue);
-        store(key, forStore(value, ttl));
+        store(key, new TimedWrite(value, expiry(Expiry.Change.WITH_VALUE, ttl, maxIdle)));
         return Serialization.forHazelcast(value);
     }
 
@@ -100,9 +115,13 @@ final class ExpiringRecordStore extends GridRecordStore {
         if (backup) {
             return super.putMemory(record, key, oldValue, ttl, maxIdle, expiryTime, now, type, true);
         }
-        super.putMemory(record, key, oldValue, Record.UNSET, Record.UNSET, Record.UNSET, now, type, false);
-        // The copy that knew the kept end has left memory during the store, so this one must not be read.
-        rowEndsAt(key, ttl == KEPT ? now : endOf(ttl, now));
+        super.putMemory(record, key, oldValue, copyTtl(), TimeToLive.NONE, Record.UNSET, now, type, false);
+        if (ttl == KEPT) {
+            // The copy that knew the kept end has left memory during the store, so this one must not be read.
+            rowEndsAt(key, now);
+        } else if (type != EntryEventType.LOADED) {
+            written(key, lifetime(ttl, maxIdle), now);
+        }
         return record;
     }
 
@@ -123,15 +142,22 @@ final class ExpiringRecordStore extends GridRecordStore {
                     record, key, oldValue, newValue, changeExpiry, ttl, maxIdle, expiryTime, now, true);
         }
         Object old = super.updateMemory(
-                record, key, oldValue, newValue, changeExpiry, Record.UNSET, Record.UNSET, Record.UNSET, now, false);
+                record, key, oldValue, newValue, changeExpiry, copyTtl(), TimeToLive.NONE, Record.UNSET, now, false);
         if (changeExpiry) {
-            rowEndsAt(key, endOf(ttl, now));
+            written(key, lifetime(ttl, maxIdle), now);
         }
         return old;
     }
 
-    private static long endOf(long ttl, long now) {
-        return TimeToLive.ofHazelcast(ttl) == TimeToLive.NONE ? EndingValue.NEVER : now + ttl;
+    private void written(Data key, Lifetime lifetime, long now) {
+        rowLives(key, lifetime, now, lifetime.end(now, now));
+    }
+
+    final void rowLives(Data key, Lifetime lifetime, long written, long end) {
+        if (expirySystem.getExpiryMetadata(key) instanceof ExactExpiry.Times times) {
+            times.rowEndsAt(end);
+            times.rowLives(lifetime, written);
+        }
     }
 
     /**

@@ -76,6 +76,7 @@ final class ExpiryPurge implements MemberShard.Task {
             while (!closed.await(more ? 0 : INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 more = false;
                 for (Pass pass : passes) {
+                    more |= pass.completeLifetimes();
                     more |= pass.step();
                 }
             }
@@ -93,6 +94,19 @@ final class ExpiryPurge implements MemberShard.Task {
 
         Pass(Table table) {
             this.table = table;
+        }
+
+        /** Gives the rows that others have written into a plain map their ends. Returns whether more of them may be waiting. */
+        boolean completeLifetimes() {
+            if (!table.has(Table.Trait.PLAIN)) {
+                return false;
+            }
+            try (ShardConnection connection = pool.connect()) {
+                return table.lifetimes().complete(connection.jdbc(), partitions.get(), ends::lifetimeOf);
+            } catch (SQLException | RuntimeException | Error failure) {
+                warn(failure);
+                return false;
+            }
         }
 
         /** Returns whether more rows may be waiting. */

@@ -32,15 +32,22 @@ final class ExpiryRoute {
 
     /** @param usual the route that the operation would take in any other map */
     static @Nullable Route around(@Nullable Route usual, State state) {
-        Route others = usual == null ? step -> step : usual;
+
         if (TimeToLive.ofHazelcast(state.getMaxIdle()) != TimeToLive.NONE) {
             return step -> RoutedStep.step(ExpiryRoute::refuseMaxIdle, null);
         }
-        if (state.getOperation() instanceof SetTtlOperation) {
-            return step -> step == PutOpSteps.STORE ? new StoreEnd() : others.inPlaceOf(step);
-        }
+
         if (state.getOperation() instanceof GetEntryViewOperation view) {
             return step -> step == UtilSteps.FINAL_STEP ? RoutedStep.instead(step, end -> showRowEnd(view)) : step;
+        }
+        return ofWrites(usual, state);
+    }
+
+    /** Returns the part of {@link #around} that plain maps share. */
+    static @Nullable Route ofWrites(@Nullable Route usual, State state) {
+        Route others = usual == null ? step -> step : usual;
+        if (state.getOperation() instanceof SetTtlOperation) {
+            return step -> step == PutOpSteps.STORE ? new StoreEnd() : others.inPlaceOf(step);
         }
         if (state.getEntryProcessor() != null) {
             return step -> {
@@ -59,8 +66,8 @@ final class ExpiryRoute {
                         String.valueOf(
                                 StoreArguments.of(operation.getMapContainer()).key(state.getKey())),
                         ErrorCode.EXPIRY_UNSUPPORTED,
-                        "a map with entry-ttl: row takes no max-idle time, because every read would have to write the row",
-                        "Give the entry a time to live, and renew that with setTtl.");
+                        "a map with entry-ttl: row takes no max-idle time, unless it has semantics: plain",
+                        "Set that, or give the entry a time to live and renew it with setTtl.");
     }
 
     /** Hazelcast tells a store the time to live, but not that {@code setValueWithoutChangingExpiryTime} was called. */
@@ -98,8 +105,9 @@ final class ExpiryRoute {
 
         @Override
         public void runStep(State state) {
-            Expiry expiry = new Expiry(Expiry.Change.ALONE, TimeToLive.ofHazelcast(state.getTtl()));
-            ((ExpiringRecordStore) state.getRecordStore()).store(state.getKey(), new TimedWrite(null, expiry));
+            ExpiringRecordStore records = (ExpiringRecordStore) state.getRecordStore();
+            Expiry expiry = records.expiry(Expiry.Change.ALONE, state.getTtl(), state.getMaxIdle());
+            records.store(state.getKey(), new TimedWrite(null, expiry));
             state.setNewValue(state.getOldValue()); // Interceptors have changed it as if it were to be stored.
         }
 

@@ -6,6 +6,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.row.Lifetime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -50,5 +51,10 @@ final class RowEnds {
 
     private Data data(Object object) {
         return engine.toData(Serialization.forHazelcast(object));
+    }
+
+    /** Returns the lifetime that Hazelcast's settings give the entries of a plain map. */
+    Lifetime lifetimeOf(String map) {
+        return PlainRecordStore.lifetimeOf(engine.getConfig().findMapConfig(map));
     }
 }

@@ -1,10 +1,13 @@
 package io.throughline.mapstore.feature.expiry;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MapWiring;
@@ -13,14 +16,26 @@ import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.Ownership;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Gives the maps with {@code entry-ttl: row} their record stores, and has each shard's expired rows purged. Thread-safe. */
+/** Gives plain maps and those with {@code entry-ttl: row} their record stores, and has each shard's expired rows purged. Thread-safe. */
 public final class RowExpiry implements Feature {
+
+    private static final Logger log = LoggerFactory.getLogger(RowExpiry.class);
 
     private final MemberCore core;
     private final RowEnds ends;
+    private final Map<String, Renewals> renewals = new ConcurrentHashMap<>();
+    private final Cache<Object, PlainRecordStore.LoadedLife> loadedLives =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
     public RowExpiry(MemberCore core) {
         this.core = core;
@@ -37,6 +52,11 @@ public final class RowExpiry implements Feature {
             core.shards()
                     .forEach(shard -> shard.add(new ExpiryPurge(shard.pool(), tables, this::writablePartitions, ends)));
         }
+        if (tables.stream().anyMatch(table -> table.has(Table.Trait.PLAIN))) {
+            core.shards()
+                    .forEach(shard ->
+                            shard.add(renewals.computeIfAbsent(shard.name(), name -> new Renewals(shard.pool()))));
+        }
     }
 
     private List<Integer> writablePartitions() {
@@ -49,15 +69,52 @@ public final class RowExpiry implements Feature {
     }
 
     @Override
-    public @Nullable MapFeature forMap(MapWiring map) {
-        return map.table().config().rowsExpire() ? new ExpiringMap(map, ends) : null;
+    public MapFeature forMap(MapWiring map) {
+        return map.table().config().rowsExpire()
+                ? new ExpiringMap(map)
+                : new PermanentMap(map.table().config(), new AtomicBoolean());
     }
 
-    private record ExpiringMap(MapWiring map, RowEnds ends) implements MapFeature {
+    private CompletableFuture<?> renew(Table table, Object key, int partition) {
+        String shard = core.lanes().of(table.map(), partition).shard();
+        return Objects.requireNonNull(renewals.get(shard))
+                .renew(RowAddress.of(Verb.LOAD, table, key, partition, shard));
+    }
+
+    private record PermanentMap(GridMapConfig map, AtomicBoolean warned) implements MapFeature {
+
+        @Override
+        public void prepare(GridRecordStore records) {
+            records.onOwnExpiry(this::warnOnce);
+        }
+
+        private void warnOnce() {
+            if (!warned.get() && !warned.getAndSet(true)) {
+                log.warn(
+                        "A call gave an entry of map {} a time to live or a max-idle time. That ends only the copy in memory, so the entry"
+                                + " will come back from its row.{} This is logged once for each map",
+                        map.name(),
+                        map.hasUserTable()
+                                ? ""
+                                : " To let it end the entry, set semantics: plain or entry-ttl: row in throughline.yaml.");
+            }
+        }
+    }
+
+    private final class ExpiringMap implements MapFeature {
+
+        private final MapWiring map;
+
+        ExpiringMap(MapWiring map) {
+            this.map = map;
+        }
 
         @Override
         public GridRecordStore newRecordStore(MapPartition place) {
-            return new ExpiringRecordStore(place);
+            return map.table().has(Table.Trait.PLAIN)
+                    ? new PlainRecordStore(
+                            place, key -> renew(map.table(), key, place.partition()), loadedLives.asMap())
+                    : new ExpiringRecordStore(place);
         }
 
         /** Tells the listeners if the write has removed an expired entry. */

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.feature.feed;
 
-import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.impl.recordstore.Storage;
@@ -53,8 +52,7 @@ final class ForgetOperation extends LocalOperation {
         for (Data key : keys) {
             Object value = recordStore.evict(key, false);
             if (value != null) {
-                mapEventPublisher.publishEvent(
-                        getNodeEngine().getThisAddress(), name, EntryEventType.EVICTED, key, value, null);
+                ((GridRecordStore) recordStore).announceDropped(key, value);
                 if (!everything) {
                     invalidateNearCache(key); // The record store does that for an absent key.
                 }

@@ -76,6 +76,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private @Nullable OperationQueue queue;
     private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
+    private Runnable onOwnExpiry = () -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
 
@@ -160,6 +161,17 @@ public class GridRecordStore extends DefaultRecordStore {
                 Stream.concat(readListeners.stream(), Stream.of(listener)).toList();
     }
 
+    /** Sets who is told when a call gives an entry a time to live or a max-idle time. */
+    public void onOwnExpiry(Runnable listener) {
+        onOwnExpiry = listener;
+    }
+
+    private void noteExpiry(long ttl, long maxIdle, boolean backup) {
+        if (!backup && ((ttl > 0 && ttl < NO_END) || (maxIdle > 0 && maxIdle < NO_END))) {
+            onOwnExpiry.run();
+        }
+    }
+
     /** Sets who loads the whole map. Hazelcast asks that of the owner of the partition of the map's name. */
     public void setWholeMaps(WholeMaps loads) {
         wholeMaps = loads;
@@ -236,7 +248,7 @@ public class GridRecordStore extends DefaultRecordStore {
         return queue().locks();
     }
 
-    boolean hasInterceptors() {
+    public boolean hasInterceptors() {
         return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty();
     }
 
@@ -291,11 +303,15 @@ public class GridRecordStore extends DefaultRecordStore {
 
     /** Hazelcast passes these rows through {@code interceptPut}, although they are its results. It does not for a single load. */
     @Override
-    @SuppressWarnings("unchecked") // The list holds each key, followed by its value and time to live.
     public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
-        if (!hasInterceptors()) {
-            return super.putAndGetLoadedEntries(keysAndLoaded, caller);
-        }
+        return hasInterceptors()
+                ? putEachLoaded(keysAndLoaded, caller)
+                : super.putAndGetLoadedEntries(keysAndLoaded, caller);
+    }
+
+    /** Treats each of the rows like the result of a single load. */
+    @SuppressWarnings("unchecked") // The list holds each key, followed by its value and time to live.
+    protected final Map<Data, Object> putEachLoaded(List keysAndLoaded, Address caller) {
         Map<Data, Object> entries = new HashMap<>();
         for (int index = 0; index < keysAndLoaded.size(); index += 2) {
             Data key = (Data) keysAndLoaded.get(index);
@@ -452,6 +468,7 @@ public class GridRecordStore extends DefaultRecordStore {
             long now,
             EntryEventType type,
             boolean backup) {
+        noteExpiry(ttl, maxIdle, backup);
         return super.putMemory(
                 record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), now, type, backup);
     }
@@ -468,6 +485,7 @@ public class GridRecordStore extends DefaultRecordStore {
             long expiryTime,
             long now,
             boolean backup) {
+        noteExpiry(ttl, maxIdle, backup);
         return super.updateMemory(
                 record,
                 key,
@@ -510,6 +528,11 @@ public class GridRecordStore extends DefaultRecordStore {
             invalidateNearCaches(key);
         }
         return value;
+    }
+
+    /** Tells listeners that Throughline has dropped a copy, because its row has changed. */
+    public void announceDropped(Data key, Object value) {
+        mapEventPublisher.publishEvent(thisAddress, name, EntryEventType.EVICTED, key, value, null);
     }
 
     /** @param key null for all keys of the map, because Hazelcast has no invalidation for one partition */

@@ -6,6 +6,7 @@ import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.PutAllOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.record.Record;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.HashMap;
@@ -69,7 +70,11 @@ public enum PutAllTogether implements IMapOpStep {
         entries.forEach((key, value) -> {
             Object object = arguments.value(value);
             kept.put(key, Serialization.forHazelcast(object));
-            stored.put(arguments.key(key), object);
+            stored.put(
+                    arguments.key(key),
+                    state.getRecordStore() instanceof GridRecordStore records
+                            ? records.forStore(object, Record.UNSET)
+                            : object);
         });
         Map<Object, Object> rows = arguments.store().storeAllAndKeep(stored);
         if (!rows.isEmpty()) {

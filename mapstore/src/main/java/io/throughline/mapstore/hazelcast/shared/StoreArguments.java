@@ -47,6 +47,9 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Tells whether the values are Compact records of such rows. */
         boolean takesRecords();
 
+        /** Tells whether the map has {@code semantics: plain}. */
+        boolean isPlain();
+
         /** Returns the fields of values that queries compare by the types of their columns. */
         List<Column> typedColumns();
 

@@ -1,0 +1,17 @@
+-- Prepares the table of a map with semantics: plain (docs/guides/drop-in.md). It runs after column.sql, and in the same way.
+DO $$
+BEGIN
+    IF EXISTS (SELECT FROM pg_attribute WHERE attrelid = '"${schema}".entries'::regclass AND attname = 'max_idle_ms') THEN
+        RETURN;
+    END IF;
+    -- Only expires_at says whether an entry has ended. These columns say how far a read moves that end.
+    -- A time of 0 means none. Null means the time that the map is configured with, which a member then fills in.
+    ALTER TABLE "${schema}".entries
+        ADD COLUMN ttl_ms bigint DEFAULT 0,
+        ADD COLUMN max_idle_ms bigint DEFAULT 0,
+        ADD COLUMN ttl_start timestamptz NOT NULL DEFAULT now();
+    -- The defaults were for existing rows, which keep their ends.
+    ALTER TABLE "${schema}".entries ALTER COLUMN ttl_ms DROP DEFAULT, ALTER COLUMN max_idle_ms DROP DEFAULT;
+    CREATE INDEX entries_without_lifetime ON "${schema}".entries (partition) WHERE max_idle_ms IS NULL;
+END
+$$;
