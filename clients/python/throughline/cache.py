@@ -9,6 +9,7 @@ from hazelcast.proxy.map import Map
 from hazelcast.serialization.data import Data
 
 from throughline.conversions import Conversions
+from throughline.copy_eviction import drop_copy
 from throughline.near_copies import Copy, NearCopies
 from throughline.outcomes import Reading, ServedBy
 from throughline.rows import InvalidRow, Key
@@ -66,8 +67,8 @@ class Cache:
         self._proxy._invalidate_cache(self._serialized(key))  # type: ignore[attr-defined]
         written.result()
 
-    def evict(self, key: Key) -> Future[bool]:
-        return self._proxy.evict(self._keys.cached(key))
+    def evict(self, key: Key) -> Future[None]:
+        return drop_copy(self._proxy, self._serialized(key))
 
     def _serialized(self, key: Key) -> Data:
         serialized: Data = self._proxy._to_data(self._keys.cached(key))

@@ -65,7 +65,7 @@ class Invalidations:
         except Exception:
             self._again(key, until, told)
 
-    def _answered(self, key: Key, until: float, told: "Future[None]", answer: "CacheFuture[bool]") -> None:
+    def _answered(self, key: Key, until: float, told: "Future[None]", answer: "CacheFuture[None]") -> None:
         if answer.is_success():
             self._end(key, told)
         else:

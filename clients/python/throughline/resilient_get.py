@@ -61,7 +61,7 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
             return self._cache.get(self._key)
         return self._cache.evict(self._key).continue_with(self._get_after_evict, token)
 
-    def _get_after_evict(self, evict: "CacheFuture[bool]", token: float) -> "CacheFuture[Any]":
+    def _get_after_evict(self, evict: "CacheFuture[None]", token: float) -> "CacheFuture[Any]":
         evict.result()
         self._overlay.evicted(self._key, token)
         return self._cache.get(self._key)

@@ -77,7 +77,7 @@ record ThroughMembers(IMap<Object, Object> map, CacheReader cache, RowObjects ob
     private DirectOutcome decide(
             DirectOperation operation, Object key, @Nullable Object expected, AttemptEnvelope envelope) {
         // The row must decide, because memory may not have heard of a direct remove.
-        map.evict(key);
+        fallbacks.invalidations().evict(map.getName(), operation.key()).join();
         long ttl = operation.ttlMillis() == 0 ? -1 : operation.ttlMillis(); // For Hazelcast, -1 is the map's own.
         for (int tries = 0; tries < TRIES; tries++) {
             boolean applied = expected == null

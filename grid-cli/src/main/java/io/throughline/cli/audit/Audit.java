@@ -82,7 +82,7 @@ public final class Audit {
             Set<String> unawaited = suspects.keySet().stream()
                     .flatMap(shard -> shard.unawaited().stream())
                     .collect(Collectors.toSet());
-            Findings findings = new Findings(members::evict, options.repair(), unawaited);
+            Findings findings = new Findings(members::dropCopy, options.repair(), unawaited);
             List<Difference> differences = new ArrayList<>(findings.different(outcome));
             if (table.config().isSerialized()) {
                 differences.addAll(new ValuesPass(

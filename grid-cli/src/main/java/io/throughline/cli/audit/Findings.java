@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ final class Findings {
             "it has no row, so memory may hold the only copy, and --repair leaves it: get the key now,"
                     + " as the entry expires, and put it again. './grid status' names members that write to no shard";
 
-    private final Predicate<String> evict;
+    private final Consumer<String> evict;
     private final boolean repair;
     private final Set<String> unawaited;
 
@@ -31,7 +31,7 @@ final class Findings {
      * @param repair whether to do it
      * @param unawaited the standbys whose replay could not be waited for
      */
-    Findings(Predicate<String> evict, boolean repair, Set<String> unawaited) {
+    Findings(Consumer<String> evict, boolean repair, Set<String> unawaited) {
         this.evict = evict;
         this.repair = repair;
         this.unawaited = unawaited;
@@ -117,6 +117,7 @@ final class Findings {
         if (!repair) {
             return "--repair evicts the entry; the row is the truth";
         }
-        return evict.test(key) ? "evicted: the next get reads the row" : "was gone from memory before it was evicted";
+        evict.accept(key);
+        return "evicted: the next get reads the row";
     }
 }

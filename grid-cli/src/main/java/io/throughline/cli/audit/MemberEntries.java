@@ -3,12 +3,12 @@ package io.throughline.cli.audit;
 import com.hazelcast.client.HazelcastClientNotActiveException;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.IMap;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.access.RawEntries;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
@@ -32,7 +32,7 @@ final class MemberEntries {
     private static final String KEY = "__key";
 
     private final Table table;
-    private final IMap<Object, Object> map;
+    private final Evictor evictor;
     private final RawEntries entries;
     private final Serialization serialization;
     private final PartitionService partitions;
@@ -41,8 +41,8 @@ final class MemberEntries {
 
     MemberEntries(HazelcastInstance client, Table table, int partitionCount, boolean withBeginning) {
         this.table = table;
-        this.map = client.getMap(table.map());
-        this.entries = new RawEntries(client, map);
+        this.evictor = Evictor.of(client);
+        this.entries = new RawEntries(client, client.getMap(table.map()));
         this.serialization = Serialization.of(client);
         this.partitions = client.getPartitionService();
         this.withBeginning = withBeginning;
@@ -115,8 +115,7 @@ final class MemberEntries {
         return held;
     }
 
-    /** Whether there was an entry to throw out. */
-    boolean evict(String key) {
-        return map.evict(parse(key));
+    void dropCopy(String key) {
+        evictor.evict(table.map(), parse(key)).join();
     }
 }

@@ -121,7 +121,7 @@ final class AuditCommand implements Callable<Integer> {
                     results.put(map.name(), new AuditResult(0, 0, 0, 0, List.of(), List.of(), reason, Duration.ZERO));
                     continue;
                 }
-                Duration timeToLive = timeToLive(hazelcast, map.name(), hazelcastYaml);
+                Duration timeToLive = timeToLive(hazelcast, map, hazelcastYaml);
                 Audit.Options options = new Audit.Options(wanted, timeToLive, patience, values, repair);
                 results.put(
                         map.name(),
@@ -159,12 +159,12 @@ final class AuditCommand implements Callable<Integer> {
         return hazelcast;
     }
 
-    private static Duration timeToLive(Config hazelcast, String map, Path hazelcastYaml) {
-        int seconds = hazelcast.findMapConfig(map).getTimeToLiveSeconds();
+    private static Duration timeToLive(Config hazelcast, GridMapConfig map, Path hazelcastYaml) {
+        int seconds = map.secondsInMemory(hazelcast.findMapConfig(map.name()).getTimeToLiveSeconds());
         if (seconds == 0) {
             throw new CommandFailed(
                     ExitCode.FAILED,
-                    "The entries of " + map + " live for ever (time-to-live-seconds 0 in " + hazelcastYaml
+                    "The entries of " + map.name() + " live for ever (time-to-live-seconds 0 in " + hazelcastYaml
                             + "), so that no difference is known to pass. Members want 5.");
         }
         return Duration.ofSeconds(seconds);

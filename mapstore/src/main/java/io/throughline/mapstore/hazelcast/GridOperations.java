@@ -13,6 +13,7 @@ import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.hazelcast.correction.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.TransactionMap;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
@@ -52,6 +53,7 @@ final class GridOperations extends MapOperationProviders {
         hooks.context()
                 .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);
         TransactionMap.putInto(hooks, engine, maps);
+        hooks.messages().add(ClientMessages.Stage.EVICTIONS, new ClientEvictions(engine.getNode()));
     }
 
     @Override

@@ -2,21 +2,19 @@ package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
-import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.internal.nearcache.NearCache;
 import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Evicts a key without waiting for the answer. Hazelcast's API has only a blocking evict, which would take a thread for each key of
- * a stalled member. Thread-safe.
+ * Drops a key's copy from memory, and leaves its row. {@code IMap.evict} would delete the row of a plain map, and would take a thread
+ * for each key of a stalled member. Thread-safe.
  */
 public interface Evictor {
 
@@ -47,9 +45,7 @@ public interface Evictor {
                             ? data
                             : client.getSerializationService().toObject(key));
         }
-        return new ClientInvocation(
-                        client, MapEvictCodec.encodeRequest(map, data, ThreadUtil.getThreadId()), map, partition)
-                .invoke();
+        return new ClientInvocation(client, CopyEviction.request(map, data), map, partition).invoke();
     }
 
     private static CompletableFuture<?> throughMember(NodeEngineImpl engine, String map, Object key) {

@@ -24,6 +24,8 @@ public final class ClientMessages {
         HEAP_GATE,
         /** Finishes the XA branches of other connections. */
         XA_BRANCHES,
+        /** Keeps the evictions of resilient clients and tools from deleting rows. */
+        EVICTIONS,
         /** Corrects the errors of calls that write to several partitions. */
         PARTITION_WRITES,
         /** Answers calls on a whole map from its rows. */

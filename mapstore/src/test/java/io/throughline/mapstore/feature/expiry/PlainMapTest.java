@@ -140,6 +140,24 @@ class PlainMapTest {
         }
     }
 
+    @Test
+    void the_evictions_of_resilient_clients_and_tools_drop_only_the_copy() {
+        IMap<String, String> map = client.getMap("app-kept");
+        HazelcastInstance tool = grid.newClient(config -> config.addLabel("throughline-memory"));
+        try {
+            for (Runnable eviction : List.<Runnable>of(
+                    () -> Evictor.of(client).evict(map.getName(), "key").join(),
+                    () -> tool.getMap(map.getName()).evict("key"))) {
+                map.set("key", "old");
+                grid.database().execute(shardOf("key"), "UPDATE app.entries SET value = 'new'" + where(map, "key"));
+                eviction.run();
+                assertThat(map.get("key")).isEqualTo("new");
+            }
+        } finally {
+            tool.shutdown();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"app-heard", "notes"})
     void events_do_not_depend_on_what_is_in_memory(String name) {

@@ -1,0 +1,34 @@
+"""The request that drops a key's copy from memory. Hazelcast's own evict would delete the row of a plain map."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hazelcast.future import Future
+from hazelcast.protocol.builtin import DataCodec, FixSizedTypesCodec, StringCodec
+from hazelcast.protocol.client_message import REQUEST_HEADER_SIZE, OutboundMessage, create_initial_buffer
+from hazelcast.proxy.map import MapFeatNearCache
+from hazelcast.serialization.bits import LONG_SIZE_IN_BYTES
+from hazelcast.serialization.data import Data
+from hazelcast.util import thread_id
+
+# Hazelcast's codecs have no annotations.
+# mypy: allow-untyped-calls
+
+_MAP_EVICT = 0x011E00
+
+# As in Java's CopyEviction, this frame follows those of an ordinary evict. Members of earlier releases ignore it.
+_MARK = "throughline-copy"
+
+
+def drop_copy(proxy: Any, key: Data) -> Future[None]:
+    """Also drops the key from the proxy's Near Cache, as Hazelcast's evict does."""
+    if isinstance(proxy, MapFeatNearCache):
+        proxy._invalidate_cache(key)
+    frames = create_initial_buffer(REQUEST_HEADER_SIZE + LONG_SIZE_IN_BYTES, _MAP_EVICT)
+    FixSizedTypesCodec.encode_long(frames, REQUEST_HEADER_SIZE, thread_id())
+    StringCodec.encode(frames, proxy.name)
+    DataCodec.encode(frames, key)
+    StringCodec.encode(frames, _MARK, True)
+    dropped: Future[None] = proxy._invoke_on_key(OutboundMessage(frames, False, True), key)
+    return dropped
