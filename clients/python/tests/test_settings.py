@@ -229,3 +229,15 @@ def test_entry_ttl_at_the_top_is_the_default_of_every_map(tmp_path: Path):
     assert [settings.map(name).rows_expire for name in ("kv", "plain", "undeclared")] == [True, False, True]
     with pytest.raises(throughline.SettingsError, match="entry-ttl"):
         read(tmp_path, GOOD + "entry-ttl: rows\n")
+
+
+def test_a_map_has_the_semantics_of_the_grid_unless_it_has_its_own(tmp_path: Path):
+    settings = read(tmp_path, GOOD + "  old: {value-format: text, semantics: cache}\nsemantics: plain\nundeclared-maps: store\n")
+    found = {name: (settings.map(name).plain, settings.map(name).rows_expire) for name in ("kv", "old", "undeclared")}
+    assert found == {"kv": (True, True), "old": (False, False), "undeclared": (True, True)}
+
+
+@pytest.mark.parametrize("setting", ["whole-map-calls: memory", "entry-ttl: memory", "keep-for: 1h", "refresh-ahead: 0.8", "table: t"])
+def test_what_does_not_go_with_plain_semantics_is_refused(tmp_path: Path, setting: str):
+    with pytest.raises(throughline.SettingsError, match=r"line 6, maps\.m\..*set semantics: cache for this map"):
+        read(tmp_path, GOOD + f"  m: {{value-format: json, {setting}}}\nsemantics: plain\n")

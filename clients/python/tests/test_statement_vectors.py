@@ -70,11 +70,18 @@ def parameters_of(key_format, value_format, name):
 
 @pytest.mark.parametrize("formats", VECTORS)
 def test_the_sql_and_its_parameters_are_those_of_the_vectors(formats):
-    expiring, pattern, keys, values = re.fullmatch(r"(expiring, )?(pattern, )?(\w+) keys, (\w+) values", formats).groups()
+    expiring, pattern, keys, values = re.fullmatch(r"(expiring, |plain, )?(pattern, )?(\w+) keys, (\w+) values", formats).groups()
     key_format, value_format = KeyFormat(keys), ValueFormat(values)
     found = {}
     settings = MapSettings(
-        "m-1", value_format, "m", 100, key_format=key_format, shares_table=bool(pattern), rows_expire=bool(expiring)
+        "m-1",
+        value_format,
+        "m",
+        100,
+        key_format=key_format,
+        shares_table=bool(pattern),
+        rows_expire=bool(expiring),
+        plain=expiring == "plain, ",
     )
     for name, queries in queries_of(settings).items():
         text = "; ".join(" ".join(query.as_string(None).split()) for query in queries)

@@ -16,7 +16,7 @@ def refuse_other_formats(connection: psycopg.Connection[Any], settings: Settings
     PostgreSQL would accept an integer for a bigint column and the reverse. The same number has another partition in the other
     width, so such a client would write rows to shards where no member looks for them. It would also accept the bytes of
     value-format binary for value-format any and the reverse, which no reader could make sense of. A client without
-    entry-ttl: row would read expired rows as entries.
+    entry-ttl: row would read expired rows as entries, and one without semantics: plain would leave an old lifetime on a new value.
     """
     schemas = [each.schema for each in settings.maps.values()]
     rows = connection.execute(statements.COLUMN_TYPES, {"schemas": schemas})
@@ -30,6 +30,12 @@ def refuse_other_formats(connection: psycopg.Connection[Any], settings: Settings
             raise SettingsError(
                 f'{settings.file}: maps.{each.name} has the table "{each.schema}".entries, which was made for {made_for}.'
                 " Declare it as the members do."
+            )
+        if each.plain != ((each.schema, "max_idle_ms") in types):
+            chosen, made_for = ("plain", "cache") if each.plain else ("cache", "plain")
+            raise SettingsError(
+                f'{settings.file}: maps.{each.name} has semantics: {chosen}, but the table "{each.schema}".entries'
+                f" belongs to a map with semantics: {made_for}. Use the same semantics as the members."
             )
         if each.rows_expire != ((each.schema, "expires_at") in types):
             chosen, column = ("row", "lacks") if each.rows_expire else ("memory", "has")

@@ -33,7 +33,7 @@ class ResilientMap(Generic[V]):
         """When this returns, the value is on a quorum of its shard.
 
         The entry expires after ``ttl``, which is a positive number of seconds or a ``timedelta``, and needs a map with
-        ``entry-ttl: row``. Without it, the entry is permanent.
+        ``entry-ttl: row``. Without it, the entry is permanent, unless a plain map has a time to live of its own.
         """
         return self._operations.put(key, value, ttl).result()
 

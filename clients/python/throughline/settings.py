@@ -74,6 +74,8 @@ class MapSettings:
     user_table: Optional[UserTable] = None
     # The shape of such a table, and the format of its keys, are known once it has been looked up.
     shape: Optional[TableShape] = None
+    # With semantics: plain, an application's evict deletes the row, and the table has the columns of sql/expiry/lifetimes.sql.
+    plain: bool = False
 
 
 @dataclass(frozen=True)
@@ -269,6 +271,21 @@ def _rows_expire(section: Section, default: bool) -> bool:
     return section.choice("entry-ttl", ["row", "memory"], "row" if default else "memory") == "row"
 
 
+def _says_plain(section: Section, default: bool) -> bool:
+    return section.choice("semantics", ["plain", "cache"], "plain" if default else "cache") == "plain"
+
+
+def _refuse_what_is_not_plain(settings: Section) -> None:
+    if settings.has("table"):
+        settings.problem(
+            "semantics", "is plain, so evict and destroy would delete rows of your table; set semantics: cache for this map"
+        )
+        return
+    for key, implied in (("whole-map-calls", "stored"), ("entry-ttl", "row"), ("keep-for", ""), ("refresh-ahead", "")):
+        if settings.has(key) and settings.text(key, implied) != implied:
+            settings.problem(key, "does not go with semantics: plain; remove it, or set semantics: cache for this map")
+
+
 def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards: List[str]) -> MapSettings:
     found = MapSettings(
         name=name,
@@ -300,6 +317,7 @@ def _refuse_shared_schemas(section: Section, maps: Dict[str, MapSettings]) -> No
 def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, MapSettings]:
     root.ignore("whole-map-calls")
     rows_expire = _rows_expire(root, False)
+    plain_by_default = _says_plain(root, False)
     section = root.section("maps")
     maps = {}
     for name in section.names():
@@ -307,6 +325,9 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
         if is_pattern and not map_patterns.PATTERN.fullmatch(name):
             section.problem(name, "is no pattern: a pattern has one * and no @, and does not start with __")
         settings = section.section(name)
+        plain = _says_plain(settings, plain_by_default)
+        if plain:
+            _refuse_what_is_not_plain(settings)
         if settings.has("table") and not is_pattern:
             maps[name] = _map_on_user_table(name, settings, read_from, shards)
             continue
@@ -319,7 +340,8 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
             read_from=_read_from(settings, "read-from", read_from),
             key_format=_key_format(settings),
             shares_table=is_pattern,
-            rows_expire=_rows_expire(settings, rows_expire),
+            rows_expire=_rows_expire(settings, rows_expire or plain),
+            plain=plain,
         )
         settings.ignore("refresh-ahead", "initial-load", "whole-map-calls", "outside-writes", "keep-for")
         settings.refuse_unknown_keys()
@@ -334,7 +356,8 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
             read_from,
             KeyFormat.ANY,
             shares_table=True,
-            rows_expire=rows_expire,
+            rows_expire=rows_expire or plain_by_default,
+            plain=plain_by_default,
         )
     if not maps:
         section.problem("", "names no map")

@@ -6,7 +6,7 @@ a later deadline refuses every copy with an earlier one. The Java client sends t
 clients/vectors/statements.json holds both clients to them.
 
 Text between << and >> is kept only for the table of a pattern, whose primary key is the map's name and the key. Text between
-[[ and ]] is kept only for a map with entry-ttl: row.
+[[ and ]] is kept only for a map with entry-ttl: row, and text between <[ and ]> only for one with semantics: plain.
 """
 
 import re
@@ -59,7 +59,7 @@ COLUMN_TYPES = """
 SELECT nspname, attname, CASE typtype WHEN 'd' THEN typname::text ELSE format_type(atttypid, NULL) END
 FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid JOIN pg_namespace ON pg_namespace.oid = relnamespace
     JOIN pg_type ON pg_type.oid = atttypid
-WHERE nspname = ANY (%(schemas)s) AND relname = 'entries' AND attname IN ('map', 'key', 'value', 'expires_at')"""
+WHERE nspname = ANY (%(schemas)s) AND relname = 'entries' AND attname IN ('map', 'key', 'value', 'expires_at', 'max_idle_ms')"""
 
 COMPACT_SCHEMA = "SELECT type_name, field_names, field_kinds FROM throughline.compact_schema WHERE id = %(id)s"
 
@@ -110,6 +110,17 @@ _ROW_IS_LIVE = "row.value IS NOT NULL AND (row.expires_at IS NULL OR row.expires
 
 _EXPIRES_AT = "clock_timestamp() + nullif(given.ttl, 0) * interval '1 millisecond'"
 
+# The columns that say when a row ends. A client does not know the times of a plain map, so it leaves nulls for a member to fill in.
+_END_COLUMNS = "[[, expires_at]]<[, ttl_ms, max_idle_ms, ttl_start]>"
+_END_VALUES = f"[[, {_EXPIRES_AT}]]<[, nullif(given.ttl, 0), NULL::bigint, clock_timestamp()]>"
+_SET_END = (
+    f"[[, expires_at = {_EXPIRES_AT}]]<[, ttl_ms = nullif(given.ttl, 0), max_idle_ms = NULL::bigint, ttl_start = clock_timestamp()]>"
+)
+_NEW_END = (
+    "[[, expires_at = excluded.expires_at]]"
+    "<[, ttl_ms = excluded.ttl_ms, max_idle_ms = excluded.max_idle_ms, ttl_start = excluded.ttl_start]>"
+)
+
 # Without this setting, the table's constraint refuses a write that leaves an expiry time in its row (sql/expiry).
 _KNOWS_EXPIRY = "[[ AND set_config('throughline.entry_ttl', {table_text}, true) IS NOT NULL]]"
 
@@ -135,14 +146,14 @@ _MAY_WRITE = f"""given.deadline <= {_NOW} + %(max_skew)s
 _NOT_FORGOTTEN = "coalesce(row.attempts[8], 0) < %(forgotten_from)s"
 
 _UPSERT = f"""
-INSERT INTO {{table}} AS row (<<map, >>key, partition, value, not_before, attempts, written_at[[, expires_at]])
+INSERT INTO {{table}} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{_END_COLUMNS})
 SELECT <<given.map, >>given.key, given.partition, given.value, given.deadline, ARRAY[given.id, {_NOW}],
-    clock_timestamp()[[, {_EXPIRES_AT}]]
+    clock_timestamp(){_END_VALUES}
 FROM {_GIVEN}
 WHERE {_MAY_WRITE}
 ON CONFLICT (<<map, >>key) DO UPDATE
 SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
-    not_before = excluded.not_before, attempts = (excluded.attempts || row.attempts)[1:8][[, expires_at = excluded.expires_at]]
+    not_before = excluded.not_before, attempts = (excluded.attempts || row.attempts)[1:8]{_NEW_END}
 WHERE row.not_before < excluded.not_before
     AND (row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))
     AND {_NOT_FORGOTTEN}"""
@@ -154,7 +165,7 @@ _IF_ABSENT_OR_EXPIRED = f" AND NOT ({_ROW_IS_LIVE})"
 _REPLACE = f"""
 UPDATE {{table}} AS row
 SET partition = given.partition, value = given.value, written_at = clock_timestamp(),
-    not_before = given.deadline, attempts = (ARRAY[given.id, {_NOW}] || row.attempts)[1:8][[, expires_at = {_EXPIRES_AT}]]
+    not_before = given.deadline, attempts = (ARRAY[given.id, {_NOW}] || row.attempts)[1:8]{_SET_END}
 FROM {_GIVEN}
 WHERE <<row.map = given.map AND >>row.key = given.key AND {_MAY_WRITE}
     AND row.not_before < given.deadline
@@ -174,7 +185,7 @@ _READ = "SELECT key, value{as_written} FROM {table} AS entry WHERE key = ANY (%(
 _READ_SHARED = f"""
 SELECT key, value{{as_written}}
 FROM unnest(%(maps)s::text[], %(keys)s::{{key_type}}[]) AS wanted (wanted_map, wanted_key),
-    LATERAL (SELECT xmin, key, value[[, expires_at]] FROM {{table}} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
+    LATERAL (SELECT xmin, key, value{_END_COLUMNS} FROM {{table}} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry
 WHERE {_LIVE}"""
 
 # What a primary shows at one moment, for a standby to show the same; no table is read for it. That its standbys answer nothing
@@ -295,6 +306,7 @@ def _composed(map: MapSettings, text: str) -> sql.Composed:
     values = ValueType.of(map)
     text = re.sub("<<(.*?)>>", r"\1" if map.shares_table else "", text)
     text = re.sub(r"\[\[(.*?)]]", r"\1" if map.rows_expire else "", text)
+    text = re.sub(r"<\[(.*?)]>", r"\1" if map.plain else "", text)
     table = sql.Identifier(map.schema, "entries")
     return sql.SQL(text).format(
         table=table,

@@ -26,9 +26,6 @@ final class EntriesDirectWrites implements Table.DirectWrites {
     private static final String MAY_WRITE =
             "given.deadline <= " + NOW + " + ? AND " + SqlTerms.MAY_WRITE + "{and_knows_ends}";
 
-    /** A client does not know the lifetime of a plain map, and leaves it to {@link EntriesLifetimes#complete}. */
-    private static final String OF_THE_MAP = "NULL::bigint";
-
     private static final String PUT = """
             INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
             SELECT <<given.map, >>given.key, given.partition, given.value, given.deadline, %s, clock_timestamp()[[, %s]]
@@ -65,12 +62,11 @@ final class EntriesDirectWrites implements Table.DirectWrites {
         String given = GIVEN.formatted(layout.value().sqlName());
         String taken = RowGuard.takenNow("given.id");
         String value = layout.value().asWritten("row.value");
-        String ttl = layout.plain() ? "nullif(given.ttl, 0)" : "given.ttl";
         this.layout = layout;
         this.seal = layout.fill(SEAL.formatted(NOW));
         this.put = layout.fill(PUT.formatted(
                 taken,
-                layout.endValues(ttl, OF_THE_MAP),
+                layout.endValues("given.ttl", EntriesLayout.OF_THE_MAP),
                 given,
                 MAY_WRITE,
                 RowGuard.REMEMBER,
@@ -79,7 +75,7 @@ final class EntriesDirectWrites implements Table.DirectWrites {
         this.replace = layout.fill(REPLACE.formatted(
                 taken,
                 RowGuard.REMEMBERED,
-                layout.setEnd(ttl, OF_THE_MAP),
+                layout.setEnd("given.ttl", EntriesLayout.OF_THE_MAP),
                 given,
                 MAY_WRITE,
                 RowGuard.NOT_FORGOTTEN,

@@ -51,6 +51,9 @@ record EntriesLayout(
 
     private static final String CLOCK = "clock_timestamp()";
 
+    /** The max-idle time of a client's write. A client does not know a plain map's times, and leaves them to {@link EntriesLifetimes#complete}. */
+    static final String OF_THE_MAP = "NULL::bigint";
+
     private static final String KEYS = "key = ANY (?::{key}[])";
 
     /**
@@ -118,8 +121,9 @@ record EntriesLayout(
             return Map.of("expires_at", after(CLOCK, ttl));
         }
         Map<String, String> ends = new LinkedHashMap<>();
-        ends.put("expires_at", endIfUsedNow(CLOCK, ttl, maxIdle));
-        ends.put("ttl_ms", ttl);
+        boolean known = !maxIdle.equals(OF_THE_MAP);
+        ends.put("expires_at", known ? endIfUsedNow(CLOCK, ttl, maxIdle) : after(CLOCK, ttl));
+        ends.put("ttl_ms", known ? ttl : "nullif(" + ttl + ", 0)");
         ends.put("max_idle_ms", maxIdle);
         ends.put("ttl_start", CLOCK);
         return ends;

@@ -74,6 +74,10 @@ class StatementVectorsTest {
                 expiring("m-1", ValueFormat.TEXT, pattern),
                 actual.putObject("expiring, pattern, text keys, text values"));
 
+        describe(plain("m", KeyFormat.TEXT, ValueFormat.JSON, null), actual.putObject("plain, text keys, json values"));
+        describe(
+                plain("m-1", KeyFormat.ANY, ValueFormat.ANY, pattern),
+                actual.putObject("plain, pattern, any keys, any values"));
         assertIsInVectors(actual, "statements.json");
     }
 
@@ -121,6 +125,25 @@ class StatementVectorsTest {
                 OutsideWrites.AFTER_TTL,
                 Duration.ZERO,
                 Semantics.CACHE);
+    }
+
+    private static GridMapConfig plain(String name, KeyFormat keys, ValueFormat values, @Nullable MapPattern pattern) {
+        return new GridMapConfig(
+                name,
+                values,
+                "m",
+                100,
+                ReadFrom.PRIMARY,
+                0,
+                InitialLoad.NONE,
+                keys,
+                pattern,
+                WholeMapCalls.STORED,
+                EntryTtl.ROW,
+                null,
+                OutsideWrites.AFTER_TTL,
+                Duration.ZERO,
+                Semantics.PLAIN);
     }
 
     private static GridMapConfig expiring(String name, ValueFormat format, @Nullable MapPattern pattern) {
