@@ -21,6 +21,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.member.init.GridSetup;
+import io.throughline.member.init.MapChoice;
 import io.throughline.member.init.PostgresUrl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,9 @@ class SharedDatabaseTest {
         prepare(older, "first", false);
         create(older, "shop");
         String before = dump("app", "shop", "--schema-only");
-        assertThat(String.join("\n", servers(older, "shop", false).plan(false).changes()))
+        assertThat(String.join(
+                        "\n",
+                        servers(older, "shop", false).plan(MapChoice.UNCHANGED).changes()))
                 .contains(
                         "GRANT throughline_shop_owner TO admin",
                         "GRANT throughline_shop_owner TO app",
@@ -264,7 +267,7 @@ class SharedDatabaseTest {
         assertThat(grid.path()).doesNotExist();
         giveToSubscriber(plan);
         ExistingPostgres servers = servers(newer, "published", false);
-        servers.apply(servers.plan(false), true);
+        servers.apply(servers.plan(MapChoice.UNCHANGED), true);
         awaitSubscriber();
 
         add(grid, "'carts-*': {key-format: any, value-format: any, schema: carts, outside-writes: seen-at-once}");
@@ -369,7 +372,7 @@ class SharedDatabaseTest {
 
     private GridDirectory prepare(HandMadeServer server, String database, boolean resetPasswords) {
         ExistingPostgres servers = servers(server, database, resetPasswords);
-        assertThat(servers.apply(servers.plan(false), false)).isEmpty();
+        assertThat(servers.apply(servers.plan(MapChoice.UNCHANGED), false)).isEmpty();
         return folder(server, database);
     }
 

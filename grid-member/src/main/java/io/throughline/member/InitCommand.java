@@ -14,9 +14,11 @@ import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.config.MemberSettings;
 import io.throughline.member.init.AnyMap;
 import io.throughline.member.init.ConfigFolder;
+import io.throughline.member.init.DropIn;
 import io.throughline.member.init.GridRoles;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.KeptFiles;
+import io.throughline.member.init.MapChoice;
 import io.throughline.member.init.OptionValues;
 import io.throughline.member.init.PostgresUrl;
 import io.throughline.member.init.Questions;
@@ -126,6 +128,9 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--any-map", description = AnyMap.HELP)
     private boolean anyMap;
 
+    @Option(names = "--drop-in", description = DropIn.HELP)
+    private boolean dropIn;
+
     @Option(
             names = "--table",
             paramLabel = "NAME",
@@ -163,6 +168,9 @@ final class InitCommand implements Callable<Integer> {
         // Standard output is for SQL.
         MemberLog.configure(LogFormat.PLAIN, "init", Map.of(Logger.ROOT_LOGGER_NAME, apply ? Level.INFO : Level.OFF));
         try {
+            if (anyMap && dropIn) {
+                throw new MemberStartException(ExitCode.USAGE, MapChoice.NOT_BOTH);
+            }
             ConfigFolder folder = new ConfigFolder(config);
             Durability chosen = durability == null ? null : read("--durability", durability, OptionValues::durability);
             List<PostgresUrl> urls = urls(overwrite || !Files.exists(folder.throughlineYaml()));
@@ -199,14 +207,24 @@ final class InitCommand implements Callable<Integer> {
             GridRoles roles = folder.statedRoles();
             new GridSetup(config, urls).writeConfig(database, chosen, listed.size());
             folder.stateRoles(roles);
+            if (dropIn) {
+                if (overwrite) {
+                    Files.deleteIfExists(folder.hazelcastYaml());
+                }
+                folder.state(MapChoice.DROP_IN, true);
+            }
             for (String table : tables) {
                 folder.addTable(table);
             }
             tell("wrote " + folder.throughlineYaml());
         }
         if (hazelcast) {
-            folder.writeHazelcastYaml(HazelcastYaml.forMembers(
-                    listed.stream().map(HostAndPort::toString).toList()));
+            String yaml = HazelcastYaml.forMembers(
+                    listed.stream().map(HostAndPort::toString).toList());
+            folder.writeHazelcastYaml(
+                    DropIn.isSetIn(Files.readString(folder.throughlineYaml()))
+                            ? HazelcastYaml.withoutMaps(yaml)
+                            : yaml);
             tell("wrote " + folder.hazelcastYaml());
         }
     }
@@ -276,8 +294,9 @@ final class InitCommand implements Callable<Integer> {
             }
             kept.refuseOtherDurability(chosen);
         }
-        if (anyMap && folder.storeUndeclaredMaps()) {
-            tell("set undeclared-maps: store in " + folder.throughlineYaml());
+        if (folder.state(MapChoice.of(anyMap, dropIn), false)) {
+            tell("set undeclared-maps: store" + (dropIn ? " and semantics: plain" : "") + " in "
+                    + folder.throughlineYaml());
         }
         return kept.config();
     }

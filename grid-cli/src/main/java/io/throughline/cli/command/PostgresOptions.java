@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.internal.SubscriberNeeds;
+import io.throughline.member.init.MapChoice;
 import io.throughline.member.init.PostgresUrl;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ final class PostgresOptions {
      *
      * @return false if the user has not agreed, in which case nothing was changed
      */
-    boolean prepare(LocalGridConfig config, boolean anyMap, Screen screen) {
+    boolean prepare(LocalGridConfig config, MapChoice maps, Screen screen) {
         if (!given()) {
             if (!tables.isEmpty() && LocalShards.areIn(config.directory().postgres())) {
                 throw new CommandFailed(
@@ -125,7 +126,7 @@ final class PostgresOptions {
         }
         ExistingPostgres servers = servers(
                 config, parsed.stream().map(url -> withPassword(url, screen)).toList());
-        ExistingPostgres.Plan plan = servers.plan(anyMap);
+        ExistingPostgres.Plan plan = servers.plan(maps);
         show(plan, parsed, screen);
         if (!subscribersReady && plan.subscribers().stream().anyMatch(SubscriberNeeds::subscribed)) {
             screen.say("Nothing was changed. Run the SQL above on each subscriber, and then add --subscribers-ready.");

@@ -42,7 +42,7 @@ record TableDialogue(GridDirectory directory, PostgresOptions options, Screen sc
         if (changesStart) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "The grid is running, and --members, --heap and --any-map apply only to a start. Leave them out, or run './grid down' first.");
+                    "The grid is running, and --members, --heap, --drop-in and --any-map apply only to a start. Leave them out, or run './grid down' first.");
         }
         try (RestartRequest request = RestartRequest.open(directory)) {
             return OptionalInt.of(

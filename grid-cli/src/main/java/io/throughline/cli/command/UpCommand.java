@@ -15,6 +15,8 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.localpostgres.FailoverWatch;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.member.init.AnyMap;
+import io.throughline.member.init.DropIn;
+import io.throughline.member.init.MapChoice;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -40,7 +42,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "  ./grid up                               start three members and two shards in .grid",
             "  ./grid up --detach                      return as soon as the grid is ready",
-            "  ./grid up --any-map                     make every map durable, with no declaration",
+            "  ./grid up --drop-in                     store the maps of an existing application",
+            "  ./grid up --any-map                     make every map a cache in front of its rows",
             "  ./grid up --dir /tmp/other --members 1  start a second grid, on free ports",
             "  ./grid up --postgres postgresql://admin@db.example.com/shop",
             "                                          start members in front of that database",
@@ -83,6 +86,9 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--any-map", description = AnyMap.HELP)
     private boolean anyMap;
 
+    @Option(names = "--drop-in", description = DropIn.HELP)
+    private boolean dropIn;
+
     @Mixin
     private PostgresOptions postgres = new PostgresOptions();
 
@@ -92,17 +98,21 @@ final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Screen screen = Screen.of(spec.commandLine());
+        if (anyMap && dropIn) {
+            throw new CommandFailed(ExitCode.USAGE, MapChoice.NOT_BOTH);
+        }
+        MapChoice maps = MapChoice.of(anyMap, dropIn);
         LocalGridConfig config = config();
         if (postgres.addsTablesTo(config.directory())) {
             OptionalInt ended = new TableDialogue(config.directory(), postgres, screen).run(changesStart(config));
             if (ended.isPresent()) {
                 return ended.getAsInt();
             }
-        } else if (!postgres.prepare(config, anyMap, screen)) {
+        } else if (!postgres.prepare(config, maps, screen)) {
             return ExitCode.NO.status();
         }
-        if (anyMap) {
-            new GridFiles(config.directory()).storeUndeclaredMaps();
+        if (maps != MapChoice.UNCHANGED) {
+            new GridFiles(config.directory()).state(maps);
         }
         if (detach) {
             return new DetachedUp(config, screen).run();
@@ -130,6 +140,7 @@ final class UpCommand implements Callable<Integer> {
 
     private boolean changesStart(LocalGridConfig config) {
         return anyMap
+                || dropIn
                 || spec.commandLine().getParseResult().hasMatchedOption("--heap")
                 || config.members()
                         != LocalGridConfig.in(config.directory().path()).members();
@@ -151,6 +162,10 @@ final class UpCommand implements Callable<Integer> {
                                     .config()
                                     .durability()
                                     .promise() + ".");
+                }
+                if (new GridFiles(running.directory()).isDropIn()) {
+                    screen.printRaw(
+                            "This is a drop-in grid: maps need no declaration, and evict, destroy and expiry delete their rows.");
                 }
                 new HowToConnect(
                                 running.directory().existingState(),

@@ -17,6 +17,7 @@ import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.member.init.ConfigFolder;
 import io.throughline.member.init.GridRoles;
 import io.throughline.member.init.GridSetup;
+import io.throughline.member.init.MapChoice;
 import io.throughline.member.init.PostgresUrl;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ public final class ExistingPostgres {
             Durability durability,
             boolean ignoresStandbys,
             GridRoles roles,
-            List<SubscriberNeeds> subscribers) {}
+            List<SubscriberNeeds> subscribers,
+            MapChoice maps) {}
 
     private interface Step<T> {
         T run() throws IOException, SQLException;
@@ -91,19 +93,18 @@ public final class ExistingPostgres {
         return true;
     }
 
-    /** @param anyMap whether the start will also create the table of undeclared maps */
-    public Plan plan(boolean anyMap) {
+    public Plan plan(MapChoice maps) {
         return explained(() -> {
             GridDirectory draft = GridDirectory.at(Files.createTempDirectory("throughline-plan-"));
             try {
-                return planIn(draft, anyMap);
+                return planIn(draft, maps);
             } finally {
                 draft.delete();
             }
         });
     }
 
-    private Plan planIn(GridDirectory draft, boolean anyMap) throws IOException, SQLException {
+    private Plan planIn(GridDirectory draft, MapChoice maps) throws IOException, SQLException {
         Optional<GridConfig> kept = keptConfig();
         GridSetup setup = setupIn(kept.isPresent() ? directory : draft);
         GridRoles names = GridRoles.DEFAULT;
@@ -125,19 +126,19 @@ public final class ExistingPostgres {
         }
         Durability durability = kept.map(GridConfig::durability).orElseGet(() -> request.durabilityOn(servers));
         if (kept.isEmpty()) {
-            writeConfig(draft, durability, names);
-            if (anyMap) {
-                new ConfigFolder(draft.config()).storeUndeclaredMaps();
-            }
+            writeConfig(draft, durability, names, maps);
         }
         changes.addAll(setup.plan());
         boolean standbys = request.namesStandbys() || servers.stream().anyMatch(ServerFacts::replicates);
-        return new Plan(changes, durability, standbys && durability != Durability.STANDBYS, names, setup.subscribers());
+        return new Plan(
+                changes, durability, standbys && durability != Durability.STANDBYS, names, setup.subscribers(), maps);
     }
 
-    private void writeConfig(GridDirectory folder, Durability durability, GridRoles roles) throws IOException {
+    private void writeConfig(GridDirectory folder, Durability durability, GridRoles roles, MapChoice maps)
+            throws IOException {
         setupIn(folder).writeConfig(null, durability, members);
         new ConfigFolder(folder.config()).stateRoles(roles);
+        new ConfigFolder(folder.config()).state(maps, true);
         for (String table : request.tables()) {
             new ConfigFolder(folder.config()).addTable(table);
         }
@@ -204,7 +205,7 @@ public final class ExistingPostgres {
                 directory.unpreparedPostgresUrls(),
                 request.urls().stream().map(PostgresUrl::toString).toList());
         if (!keep) {
-            writeConfig(directory, plan.durability(), plan.roles());
+            writeConfig(directory, plan.durability(), plan.roles(), plan.maps());
         }
         new GridFiles(directory).adopt(members);
         if (request.resetPasswords()) {

@@ -10,7 +10,9 @@ import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.member.config.HazelcastYaml;
-import io.throughline.member.init.AnyMap;
+import io.throughline.member.init.DropIn;
+import io.throughline.member.init.MapChoice;
+import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -42,6 +44,8 @@ public final class GridFiles {
 
             # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
             whole-map-calls: stored
+
+            # semantics: cache    # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
             # The maps that are written through. SELECT value FROM kv.entries …
             maps:
@@ -95,21 +99,33 @@ public final class GridFiles {
     }
 
     /**
-     * Sets {@code undeclared-maps: store} for the next start, also of a grid that does not exist yet.
+     * Writes the choice into throughline.yaml for the next start, also of a grid that does not exist yet.
      *
      * @throws CommandFailed if the grid is running
      */
-    public void storeUndeclaredMaps() {
+    public void state(MapChoice maps) {
         directory.open();
         FolderLock lock = FolderLock.take(directory);
         try {
             Files.createDirectories(directory.config());
             Path settings = directory.throughlineYaml();
-            replace(settings, AnyMap.setIn(Files.exists(settings) ? decoded(settings) : BEGIN + "\n" + END + MAPS));
+            boolean isNew = !Files.exists(settings);
+            String yaml = isNew ? BEGIN + "\n" + END + MAPS : decoded(settings);
+            replace(settings, maps.setIn(yaml, isNew, directory.hazelcastYaml()));
+        } catch (GridConfigException | MemberStartException e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw unwritable(e);
         } finally {
             lock.close();
+        }
+    }
+
+    public boolean isDropIn() {
+        try {
+            return DropIn.isSetIn(decoded(directory.throughlineYaml()));
+        } catch (IOException e) {
+            throw new CommandFailed(ExitCode.FAILED, directory.throughlineYaml() + " cannot be read: " + e, e);
         }
     }
 
@@ -146,8 +162,8 @@ public final class GridFiles {
         if (Files.exists(directory.hazelcastYaml())) {
             followMoves(members);
         } else {
-            Files.writeString(
-                    directory.hazelcastYaml(), HazelcastYaml.forMembers(members, directory.throughlineYaml()));
+            String yaml = HazelcastYaml.forMembers(members, directory.throughlineYaml());
+            Files.writeString(directory.hazelcastYaml(), isDropIn() ? HazelcastYaml.withoutMaps(yaml) : yaml);
         }
         Files.writeString(clientYaml(), ClusterName.setIn(HazelcastYaml.forClientsOf(members), directory));
     }

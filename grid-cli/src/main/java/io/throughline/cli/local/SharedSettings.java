@@ -27,6 +27,7 @@ record SharedSettings(Map<String, String> values) {
         values.put("database.name", grid.database().name());
         for (GridMapConfig map : grid.tables()) {
             UserTableConfig table = map.userTable();
+            values.put(map.setting() + ".semantics", word(map.semantics()));
             values.put(map.setting() + ".entry-ttl", word(map.entryTtl()));
             values.put(
                     "The storage of " + map.setting(),

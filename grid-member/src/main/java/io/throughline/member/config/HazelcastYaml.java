@@ -27,6 +27,7 @@ public final class HazelcastYaml {
     private static final Pattern MEMBER_LIST =
             Pattern.compile("(?<key>(?:member-list|cluster-members):\\n)(?<items>(?: +- [\\d.:]+\\n)+)");
     private static final Pattern THROUGHLINE_YAML = Pattern.compile("(?<=throughline\\.config: )\\S+");
+    private static final Pattern SAMPLE_MAPS = Pattern.compile("(?m)^  map:\\n(?:    .*\\n)+");
     private static final Pattern VIOLATION = Pattern.compile("(.+)\\R +instance location: #/(.+)");
 
     private HazelcastYaml() {}
@@ -47,6 +48,20 @@ public final class HazelcastYaml {
     /** For a folder that is copied to every member: grid-member looks for throughline.yaml beside this file. */
     public static String forMembers(List<String> members) {
         return withMembers(shipped("hazelcast.yaml"), members);
+    }
+
+    /** Removes the sample maps from what {@code forMembers} returns. On a drop-in grid their time to live would end rows. */
+    public static String withoutMaps(String yaml) {
+        Matcher maps = SAMPLE_MAPS.matcher(yaml);
+        if (!maps.find()) {
+            throw new IllegalStateException("the shipped configuration has no maps");
+        }
+        return maps.replaceFirst("""
+                  # Copy your application's map settings here. A time to live or max-idle time ends the entry and its row.
+                  # map:
+                  #   sessions:
+                  #     max-idle-seconds: 1800
+                """);
     }
 
     /** This project's config/hazelcast-client.yaml for clients of these members. */

@@ -137,10 +137,16 @@ public record ConfigFolder(Path path) {
         }
     }
 
-    /** @return whether throughline.yaml had to be changed */
-    public boolean storeUndeclaredMaps() throws IOException {
+    /**
+     * @param template whether {@link #writeThroughlineYaml} has just written the file
+     * @return whether throughline.yaml had to be changed
+     */
+    public boolean state(MapChoice maps, boolean template) throws IOException {
+        if (maps == MapChoice.UNCHANGED) {
+            return false;
+        }
         String yaml = Files.readString(throughlineYaml());
-        String changed = AnyMap.setIn(yaml);
+        String changed = maps.setIn(yaml, template, hazelcastYaml());
         if (changed.equals(yaml)) {
             return false;
         }

@@ -12,7 +12,7 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Adds maps for the user's tables to the text of a throughline.yaml. The parser only finds the place, so the user's comments, order and
+ * Adds settings and maps to the text of a throughline.yaml. The parser only finds the place, so the user's comments, order and
  * indentation stay.
  *
  * @param yaml a valid file whose lines end with a line feed
@@ -41,8 +41,52 @@ public record MapsText(String yaml) {
                 .filter(free -> !taken.contains(free))
                 .findFirst()
                 .orElseThrow();
-        return new MapsText(with("%s: {table: %s, value-format: json, shard: %s}"
-                .formatted(ConfigFolder.quoted(name), ConfigFolder.quoted(table), shard)));
+        boolean plain = entry(root(), "semantics")
+                .filter(stated -> text(stated.getValueNode()).equals("plain"))
+                .isPresent();
+        return new MapsText(with("%s: {table: %s, value-format: json, shard: %s%s}"
+                .formatted(
+                        ConfigFolder.quoted(name),
+                        ConfigFolder.quoted(table),
+                        shard,
+                        plain ? ", semantics: cache" : "")));
+    }
+
+    /** Sets a key of the top level. A new key goes beside the user's own, because {@code ./grid up} rewrites the other lines. */
+    MapsText withSetting(String key, String value) {
+        Node root = root();
+        Node stated = entry(root, key).map(NodeTuple::getValueNode).orElse(null);
+        if (stated != null) {
+            return new MapsText(yaml.substring(0, offset(stated.getStartMark()))
+                    + value
+                    + yaml.substring(offset(stated.getEndMark())));
+        }
+        String line = key + ": " + value;
+        return entry(root, "undeclared-maps")
+                .or(this::section)
+                .map(next -> withBefore(root, next, line))
+                .orElseGet(() -> new MapsText(yaml + "\n" + line + "\n"));
+    }
+
+    /** Adds a key to each map that lacks it. */
+    MapsText withInEachMap(String key, String value) {
+        MapsText text = this;
+        List<NodeTuple> maps = maps();
+        // From the end, so that the places of the remaining maps do not move.
+        for (int index = maps.size() - 1; index >= 0; index--) {
+            Node map = maps.get(index).getValueNode();
+            if (!entries(map).isEmpty() && entry(map, key).isEmpty()) {
+                text = text.withBefore(map, entries(map).get(0), key + ": " + value);
+            }
+        }
+        return text;
+    }
+
+    private MapsText withBefore(Node mapping, NodeTuple next, String line) {
+        Mark start = next.getKeyNode().getStartMark();
+        String separator =
+                ((MappingNode) mapping).getFlowStyle() == FlowStyle.FLOW ? ", " : "\n" + " ".repeat(start.getColumn());
+        return new MapsText(yaml.substring(0, offset(start)) + line + separator + yaml.substring(offset(start)));
     }
 
     private String with(String map) {
@@ -89,7 +133,11 @@ public record MapsText(String yaml) {
     }
 
     private Optional<NodeTuple> section() {
-        return entry(new Yaml().compose(new StringReader(yaml)), "maps");
+        return entry(root(), "maps");
+    }
+
+    private Node root() {
+        return new Yaml().compose(new StringReader(yaml));
     }
 
     private static Optional<NodeTuple> entry(Node node, String key) {

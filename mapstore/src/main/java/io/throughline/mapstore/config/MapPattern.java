@@ -18,7 +18,7 @@ public record MapPattern(String prefix, String suffix) {
         return new MapPattern(text.substring(0, wildcard), text.substring(wildcard + 1));
     }
 
-    boolean matches(String name) {
+    public boolean matches(String name) {
         return name.startsWith(prefix) && name.endsWith(suffix);
     }
 
