@@ -195,12 +195,17 @@ class UserClassesTest {
     }
 
     @Test
+    void the_start_log_says_that_classes_are_ignored() {
+        assertThat(member.log()).content().contains("shop.jar has classes in the packages of Hazelcast itself");
+    }
+
+    @Test
     void the_members_libraries_win_over_those_in_a_fat_jar() throws Exception {
         ClassLoader loader = MemberJars.load(jars).orElseThrow();
 
         assertThat(loader.loadClass("com.fasterxml.jackson.databind.ObjectMapper"))
                 .isSameAs(ObjectMapper.class);
-        assertThatThrownBy(() -> loader.loadClass("com.hazelcast.other.OtherVersion"))
+        assertThatThrownBy(() -> loader.loadClass("com.hazelcast.map.other.OtherVersion"))
                 .isInstanceOf(ClassNotFoundException.class);
     }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -89,9 +90,23 @@ public final class MemberJars {
             if (jar.stream().noneMatch(entry -> entry.getName().endsWith(".class"))) {
                 log.warn("{} contains no classes", file);
             }
+            warnOfHiddenClasses(file, jar);
         } catch (ZipException e) {
             throw refusal(file + " is not a jar, or is damaged (" + e.getMessage() + "). Copy it again, or remove it");
         }
+    }
+
+    private static void warnOfHiddenClasses(Path file, JarFile jar) {
+        jar.stream()
+                .map(JarEntry::getName)
+                .filter(name -> name.endsWith(".class") && MemberJarsLoader.hides(name.replace('/', '.')))
+                .findFirst()
+                .ifPresent(name -> log.warn(
+                        "{} has classes in the packages of Hazelcast itself or of Throughline, such as {}. The member"
+                                + " ignores them and uses its own. A module that extends those packages must be on the"
+                                + " class path of an embedded member",
+                        file,
+                        name));
     }
 
     /** Container engines show read-only mounts with modes that nobody can use or change, so those pass. */

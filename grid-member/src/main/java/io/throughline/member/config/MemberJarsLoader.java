@@ -1,20 +1,33 @@
 package io.throughline.member.config;
 
+import com.hazelcast.core.Hazelcast;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Loads the user's jars behind the member's class path. The member's own libraries therefore win over copies in a fat jar, and the class
  * path stays the one for which the launcher has made its class data archive.
  *
  * <p>A fat jar may hold another version of Hazelcast or Throughline, with classes and service hooks that ours lacks. Hazelcast would
- * register those hooks, and the allow-list would admit those classes, so both are hidden. Thread-safe.
+ * register those hooks, and the allow-list would admit those classes, so both are hidden. Add-ons have packages of their own, such as
+ * {@code com.hazelcast.web}, and stay visible with their hooks. Thread-safe.
  */
 final class MemberJarsLoader extends URLClassLoader {
+
+    /** Earlier versions of Hazelcast kept their copies of other libraries under com.hazelcast.com and com.hazelcast.org. */
+    private static final Set<String> FORMER_PACKAGES = Set.of("com", "org");
 
     static {
         registerAsParallelCapable();
@@ -26,9 +39,19 @@ final class MemberJarsLoader extends URLClassLoader {
         findResource("META-INF/no-such-resource");
     }
 
+    /** Whether the class is in a package of Throughline or of Hazelcast itself. */
+    static boolean hides(String className) {
+        if (!className.startsWith("com.hazelcast.")) {
+            return className.startsWith("io.throughline.");
+        }
+        String subpackage = className.split("\\.", -1)[2];
+        return FORMER_PACKAGES.contains(subpackage)
+                || Hazelcast.class.getResource("/com/hazelcast/" + subpackage + "/") != null;
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (name.startsWith("com.hazelcast.") || name.startsWith("io.throughline.")) {
+        if (hides(name)) {
             throw new ClassNotFoundException(name);
         }
         return super.findClass(name);
@@ -36,8 +59,45 @@ final class MemberJarsLoader extends URLClassLoader {
 
     @Override
     public Enumeration<URL> findResources(String name) throws IOException {
-        return name.startsWith("META-INF/services/com.hazelcast.")
-                ? Collections.emptyEnumeration()
-                : super.findResources(name);
+        if (!name.startsWith("META-INF/services/")) {
+            return super.findResources(name);
+        }
+        List<URL> files = new ArrayList<>();
+        for (URL file : Collections.list(super.findResources(name))) {
+            files.add(new URL(null, file.toExternalForm(), new VisibleServices(file)));
+        }
+        return Collections.enumeration(files);
+    }
+
+    /** Reads a service file without its hidden classes. A fat jar merges the lines of Hazelcast and of its add-ons into one file. */
+    private static final class VisibleServices extends URLStreamHandler {
+
+        private final URL file;
+
+        VisibleServices(URL file) {
+            this.file = file;
+        }
+
+        @Override
+        protected URLConnection openConnection(URL url) {
+            return new URLConnection(url) {
+                @Override
+                public void connect() {}
+
+                @Override
+                public InputStream getInputStream() throws IOException {
+                    return new ByteArrayInputStream(visibleLines().getBytes(StandardCharsets.UTF_8));
+                }
+            };
+        }
+
+        private String visibleLines() throws IOException {
+            try (InputStream content = file.openStream()) {
+                return new String(content.readAllBytes(), StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> !hides(line.strip()))
+                        .collect(Collectors.joining("\n"));
+            }
+        }
     }
 }

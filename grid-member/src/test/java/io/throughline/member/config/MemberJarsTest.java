@@ -7,6 +7,7 @@ import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +102,25 @@ class MemberJarsTest {
         assertRefused("every user can write to " + config.resolve(name) + ",");
     }
 
+    @Test
+    void a_merged_service_file_keeps_only_the_hooks_of_add_ons_and_of_the_user() throws Exception {
+        String services = "META-INF/services/com.hazelcast.SomeHook";
+        jar("fat #1.jar", services, """
+                com.hazelcast.map.impl.HookOfAnotherVersion
+                com.hazelcast.web.WebDataSerializerHook
+                  io.throughline.HookOfAnotherVersion # with a comment
+                com.hazelcast.com.fasterxml.ShadedHook
+                com.example.Hook
+                """);
+
+        URL file = MemberJars.load(folder).orElseThrow().getResources(services).nextElement();
+
+        assertThat(file.toURI()).hasScheme("jar");
+        try (InputStream lines = file.openStream()) {
+            assertThat(lines).hasContent("com.hazelcast.web.WebDataSerializerHook\ncom.example.Hook");
+        }
+    }
+
     private void assertRefused(String text) {
         assertThatThrownBy(() -> MemberJars.load(folder))
                 .hasMessageContaining(text)
@@ -111,10 +131,14 @@ class MemberJarsTest {
 
     /** Writes a jar with one entry, which holds the jar's name. */
     private Path jar(String name, String entry) throws IOException {
+        return jar(name, entry, name);
+    }
+
+    private Path jar(String name, String entry, String content) throws IOException {
         Path file = folder.resolve(name);
         try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
             jar.putNextEntry(new JarEntry(entry));
-            jar.write(name.getBytes(StandardCharsets.UTF_8));
+            jar.write(content.getBytes(StandardCharsets.UTF_8));
         }
         return file;
     }

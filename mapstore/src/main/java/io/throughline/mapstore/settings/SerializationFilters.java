@@ -5,6 +5,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.ConfigAccessor;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.SerializationConfig;
+import io.throughline.mapstore.config.AllowedName;
 import java.lang.invoke.SerializedLambda;
 import java.util.List;
 
@@ -17,20 +18,38 @@ final class SerializationFilters {
     /** The prefix by which the shipped hazelcast.yaml blocks every class. */
     private static final String EVERY_CLASS = "";
 
+    /**
+     * The JDK's value types outside the packages that the shipped hazelcast.yaml allows. {@code java.net.URL} is left out, because its hash
+     * code looks up its host.
+     */
+    private static final String[] VALUE_TYPES = {
+        "java.net.Inet4Address",
+        "java.net.Inet6Address",
+        "java.net.InetAddress",
+        "java.net.InetSocketAddress",
+        "java.net.URI",
+        "java.sql.Date",
+        "java.sql.Time",
+        "java.sql.Timestamp"
+    };
+
     private SerializationFilters() {}
 
     static void complete(Config hazelcast, List<String> packages) {
-        String[] prefixes = packages.stream().map(name -> name + ".").toArray(String[]::new);
-        if (prefixes.length == 0) {
+        if (packages.isEmpty()) {
             return;
         }
+        List<AllowedName> names = packages.stream().map(AllowedName::new).toList();
         SerializationConfig serialization = hazelcast.getSerializationConfig();
         JavaSerializationFilterConfig java = serialization.getJavaSerializationFilterConfig();
         if (java != null) {
-            openJavaFilter(java, prefixes);
+            openJavaFilter(java, names);
         }
         try {
-            Compact.open(serialization, prefixes);
+            // Compact can create any class, serializable or not, which is more than those libraries need.
+            Compact.open(
+                    serialization,
+                    names.stream().filter(name -> !name.isForeign()).toList());
         } catch (NoSuchMethodError noSuchFilter) {
             // Hazelcast 5.6.0 does not filter zero-config Compact, so there is nothing to open.
         }
@@ -43,9 +62,24 @@ final class SerializationFilters {
             return List.of();
         }
         return packages.stream()
-                .filter(name -> java.getBlacklist().isListed(name + ".")
-                        || (hasAllowList(java) && !java.getWhitelist().isListed(name + ".")))
+                .filter(name -> refuses(java, new AllowedName(name).isClass() ? name : name + "."))
                 .toList();
+    }
+
+    private static boolean refuses(JavaSerializationFilterConfig java, String name) {
+        return java.getBlacklist().isListed(name)
+                || (hasAllowList(java) && !java.getWhitelist().isListed(name));
+    }
+
+    private static ClassFilter allow(ClassFilter whitelist, List<AllowedName> names) {
+        for (AllowedName allowed : names) {
+            // A package may have a capital letter, against the convention.
+            whitelist.addPrefixes(allowed.name() + ".");
+            if (allowed.isClass()) {
+                whitelist.addClasses(allowed.name()).addPrefixes(allowed.name() + "$");
+            }
+        }
+        return whitelist;
     }
 
     /** The same rule as in Hazelcast's SerializationClassNameFilter. */
@@ -53,9 +87,9 @@ final class SerializationFilters {
         return !java.isDefaultsDisabled() || !java.getWhitelist().isEmpty();
     }
 
-    private static void openJavaFilter(JavaSerializationFilterConfig filter, String[] prefixes) {
+    private static void openJavaFilter(JavaSerializationFilterConfig filter, List<AllowedName> names) {
         if (hasAllowList(filter)) {
-            filter.getWhitelist().addPrefixes(prefixes);
+            allow(filter.getWhitelist(), names).addClasses(VALUE_TYPES);
         }
         if (!filter.getBlacklist().getClasses().contains(SerializedLambda.class.getName())) {
             filter.setBlacklist(new ExceptLambdas(filter.getBlacklist()));
@@ -68,10 +102,11 @@ final class SerializationFilters {
         private Compact() {}
 
         /** Hazelcast's ReflectiveClassFilter lets the blacklist win, and tells an absent allow-list from an empty one. */
-        static void open(SerializationConfig serialization, String[] prefixes) {
+        static void open(SerializationConfig serialization, List<AllowedName> names) {
             JavaSerializationFilterConfig filter =
                     serialization.getCompactSerializationConfig().getZeroConfigFilter();
-            if (filter == null) {
+            // An empty allow-list would allow every class.
+            if (filter == null || names.isEmpty()) {
                 return;
             }
             ClassFilter blocked = filter.getBlacklist();
@@ -80,9 +115,9 @@ final class SerializationFilters {
                 blocked.setPrefixes(blocked.getPrefixes().stream()
                         .filter(prefix -> !prefix.equals(EVERY_CLASS))
                         .toList());
-                filter.setWhitelist(new ClassFilter().addPrefixes(prefixes));
+                filter.setWhitelist(allow(new ClassFilter(), names));
             } else if (allowed != null && (!allowed.isEmpty() || filter.isDefaultsDisabled())) {
-                allowed.addPrefixes(prefixes);
+                allow(allowed, names);
             }
         }
     }

@@ -42,6 +42,12 @@ class AllowedPackagesTest {
                 "javax.management",
                 "com.sun.rowset",
                 "ch.qos",
+                "org.springframework",
+                "org.springframework.sessions",
+                "org.springframework.core",
+                "org.hibernate",
+                "com.sun.rowset.JdbcRowSetImpl",
+                "org.apache.commons.collections.functors.InvokerTransformer",
                 "com.hazelcast.jet",
                 "org.apache.commons.collections"
             })
@@ -49,6 +55,20 @@ class AllowedPackagesTest {
         assertThatThrownBy(() -> read(name))
                 .isInstanceOf(GridConfigException.class)
                 .hasMessageContainingAll("allowed-packages[0]", "Name only your own packages");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "org.springframework.session",
+                "org.springframework.security.core",
+                "com.hazelcast.web",
+                "org.springframework.web.servlet.FlashMap",
+                "java.net.URL",
+                "scala.None$"
+            })
+    void the_data_of_a_library_or_a_single_class_is_accepted(String name) {
+        assertThat(read(name)).containsExactly(name);
     }
 
     private List<String> read(String name) {

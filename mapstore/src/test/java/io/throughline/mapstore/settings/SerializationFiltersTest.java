@@ -9,6 +9,8 @@ import com.hazelcast.config.YamlConfigBuilder;
 import java.io.FileNotFoundException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Filters that an application has written itself. UserClassesTest in grid-member covers the shipped ones with a member. */
 class SerializationFiltersTest {
@@ -64,6 +66,54 @@ class SerializationFiltersTest {
                 .getBlacklist()
                 .addPrefixes("com.example.");
         assertThat(SerializationFilters.stillRefused(config, SHOP)).isEqualTo(SHOP);
+    }
+
+    @Test
+    void an_application_without_filters_gets_none() {
+        Config config = new Config();
+
+        SerializationFilters.complete(config, SHOP);
+
+        assertThat(config.getSerializationConfig().getJavaSerializationFilterConfig())
+                .isNull();
+        assertThat(config.getSerializationConfig()
+                        .getCompactSerializationConfig()
+                        .getZeroConfigFilter())
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "org.springframework.util.MimeType, true",
+        "org.springframework.util.MimeType$SpecificityComparator, true",
+        "org.springframework.util.MimeTypeUtils, false",
+        "java.sql.Timestamp, true",
+        "java.net.URI, true",
+        "java.net.URL, false"
+    })
+    void a_class_is_allowed_with_its_nested_classes_and_the_value_types(String name, boolean allowed)
+            throws FileNotFoundException {
+        Config config = shipped();
+
+        SerializationFilters.complete(config, List.of("org.springframework.util.MimeType"));
+
+        assertThat(config.getSerializationConfig()
+                        .getJavaSerializationFilterConfig()
+                        .getWhitelist()
+                        .isListed(name))
+                .isEqualTo(allowed);
+    }
+
+    @Test
+    void a_well_known_library_does_not_open_compact_serialization() throws FileNotFoundException {
+        Config config = shipped();
+
+        SerializationFilters.complete(config, List.of("org.springframework.session"));
+
+        var compact =
+                config.getSerializationConfig().getCompactSerializationConfig().getZeroConfigFilter();
+        assertThat(compact.getBlacklist().isListed("org.springframework.session.MapSession"))
+                .isTrue();
     }
 
     private static Config shipped() throws FileNotFoundException {
