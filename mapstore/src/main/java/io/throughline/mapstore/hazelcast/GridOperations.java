@@ -9,6 +9,8 @@ import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
+import com.hazelcast.spi.impl.operationservice.OperationFactory;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.hazelcast.correction.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
@@ -16,6 +18,7 @@ import io.throughline.mapstore.hazelcast.correction.TransactionMap;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
+import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
@@ -98,6 +101,14 @@ final class GridOperations extends MapOperationProviders {
             return isPlain(map)
                     ? createSetOperation(map, key, value, ttl, maxIdle)
                     : super.createPutTransientOperation(map, key, value, ttl, maxIdle);
+        }
+
+        /** An application's evictAll on a plain map does not come here, because it is a call on all rows. */
+        @Override
+        public OperationFactory createEvictAllOperationFactory(String map) {
+            return isPlain(map)
+                    ? new BinaryOperationFactory(new EvictAllOperations.Copies(map), service.getNodeEngine())
+                    : super.createEvictAllOperationFactory(map);
         }
 
         private boolean isPlain(String map) {

@@ -102,7 +102,7 @@ final class MapLoads implements WholeMaps, AutoCloseable {
     private void prepare(String map, boolean replace, List<ShardLoad> loads) {
         if (replace) {
             loads.forEach(ShardLoad::awaitShard);
-            member.hazelcast().getMap(map).evictAll();
+            new MemberMaps(member).dropCopies(map);
         }
     }
 

@@ -15,10 +15,12 @@ import com.hazelcast.client.impl.protocol.codec.MapFetchWithQueryCodec;
 import com.hazelcast.client.impl.protocol.codec.MapRemoveAllCodec;
 import com.hazelcast.client.impl.protocol.codec.MapReplaceAllCodec;
 import com.hazelcast.client.impl.protocol.task.AbstractMessageTask;
+import com.hazelcast.client.impl.protocol.task.DestroyProxyMessageTask;
 import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.client.impl.protocol.task.map.AbstractMapQueryMessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapClearMessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapContainsValueMessageTask;
+import com.hazelcast.client.impl.protocol.task.map.MapEvictAllMessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapExecuteOnAllKeysMessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapExecuteWithPredicateMessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapFetchEntriesMessageTask;
@@ -80,7 +82,12 @@ final class ClientCalls implements ClientMessages.Link {
     @Override
     public MessageTask taskFor(ClientMessage message, Connection connection, MessageTaskFactory next) {
         MessageTask task = next.create(message, connection);
-        boolean onWholeMap = task instanceof AbstractMapQueryMessageTask || BESIDE_QUERIES.contains(task.getClass());
+        if (task instanceof DestroyProxyMessageTask && !wantsMemory(connection)) {
+            return new DestroyTask(message, node, connection, calls);
+        }
+        boolean onWholeMap = task instanceof AbstractMapQueryMessageTask
+                || BESIDE_QUERIES.contains(task.getClass())
+                || (task instanceof MapEvictAllMessageTask && calls.isPlain(mapOf(message)));
         return onWholeMap && !wantsMemory(connection) && !calls.isForMemory(mapOf(message))
                 ? new StoredCallTask(message, node, connection, (AbstractMessageTask<?>) task, this)
                 : ListenerPredicates.checking(task, message, node, connection, calls);
@@ -142,6 +149,9 @@ final class ClientCalls implements ClientMessages.Link {
         if (given instanceof MapReplaceAllCodec.RequestParameters replace) {
             writes.executeFor(partition, new MapEntryReplacingEntryProcessor<>(object(replace.function)));
             return null;
+        }
+        if (task instanceof MapEvictAllMessageTask) {
+            return writes.evictAll();
         }
         LocalMapStatsUtil.incrementOtherOperationsCount(
                 rows.context().getService(), rows.table().map());

@@ -125,6 +125,21 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
     }
 
     @Override
+    protected void evictAllInternal() {
+        if (calls.isPlain(name)) {
+            calls.call(name, rows -> calls.writes(rows, null).evictAll());
+        } else {
+            super.evictAllInternal();
+        }
+    }
+
+    @Override
+    protected boolean preDestroy() {
+        calls.beforeDestroy(name, null);
+        return super.preDestroy();
+    }
+
+    @Override
     protected void removeAllInternal(Predicate predicate) {
         if (calls.isForMemory(name)) {
             super.removeAllInternal(predicate);

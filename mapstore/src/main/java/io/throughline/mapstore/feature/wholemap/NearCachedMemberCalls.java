@@ -62,6 +62,16 @@ final class NearCachedMemberCalls<K, V> extends NearCachedMapProxyImpl<K, V> {
     }
 
     @Override
+    protected void evictAllInternal() {
+        write(wholeMap::evictAllInternal);
+    }
+
+    @Override
+    protected boolean preDestroy() {
+        return wholeMap.preDestroy();
+    }
+
+    @Override
     protected void removeAllInternal(Predicate predicate) {
         write(() -> wholeMap.removeAllInternal(predicate));
     }

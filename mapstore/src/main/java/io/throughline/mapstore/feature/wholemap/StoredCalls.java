@@ -3,6 +3,8 @@ package io.throughline.mapstore.feature.wholemap;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.hazelcast.core.HazelcastException;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.instance.impl.NodeState;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.query.QueryResultSizeLimiter;
@@ -118,6 +120,23 @@ public final class StoredCalls implements Feature {
         return config.map(name).filter(map -> !tableOf(map).isReadOnly()).isPresent();
     }
 
+    boolean isPlain(String name) {
+        return config.map(name).filter(GridMapConfig::isPlain).isPresent();
+    }
+
+    /**
+     * Deletes the rows of a plain map. Only the member that receives an application's {@code destroy} calls this, before it tells the others.
+     * Hazelcast's own steps never delete, because they run on every member, may come late, and only log their failures.
+     */
+    void beforeDestroy(String name, @Nullable UUID caller) {
+        if (isPlain(name)) {
+            call(name, rows -> {
+                writes(rows, caller).deleteAll();
+                return true;
+            });
+        }
+    }
+
     /** Returns whether a call is left to Hazelcast, which sees memory only. */
     boolean isForMemory(String name) {
         GridMapConfig map = config.map(name).orElse(null);
@@ -153,6 +172,9 @@ public final class StoredCalls implements Feature {
     }
 
     private void check(GridMapConfig map) {
+        if (engine.getNode().getState() == NodeState.SHUT_DOWN) {
+            throw new HazelcastInstanceNotActiveException();
+        }
         RefusedException outage = tableOf(map).outage();
         if (outage != null) {
             throw outage;

@@ -20,13 +20,16 @@ import com.hazelcast.query.Predicates;
 import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.NodeEngine;
+import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
 import com.hazelcast.spi.impl.operationservice.ExceptionAction;
+import com.hazelcast.spi.impl.operationservice.OperationFactory;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.hazelcast.shared.ClearKeys;
+import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.row.Key;
@@ -96,20 +99,33 @@ final class StoredWrites {
 
     /** Returns the number of entries. Hazelcast's own clear comes last. It removes what is only in memory, and empties Near Caches and query caches. */
     long clear() {
+        return deleteUnlocked(new ClearOperationFactory(map), EntryEventType.CLEAR_ALL);
+    }
+
+    /** On a plain map, this differs from {@link #clear} only in its event. */
+    long evictAll() {
+        return deleteUnlocked(
+                new BinaryOperationFactory(new EvictAllOperations.Entries(map), engine), EntryEventType.EVICT_ALL);
+    }
+
+    /** Deletes every row without an event, before Hazelcast destroys a plain map. */
+    void deleteAll() {
+        onAllShards(new ClearKeys.LockedToo(), Search.ofAll(false), answers -> {});
+    }
+
+    private long deleteUnlocked(OperationFactory ending, EntryEventType event) {
         AtomicLong cleared = new AtomicLong();
         try {
             onAllShards(new ClearKeys(), Search.ofAll(false), answers -> cleared.addAndGet(answers.size()));
             explain(() -> engine.getOperationService()
-                    .invokeOnAllPartitionsAsync(MapService.SERVICE_NAME, new ClearOperationFactory(map))
+                    .invokeOnAllPartitionsAsync(MapService.SERVICE_NAME, ending)
                     .join()
                     .values()
                     .forEach(count -> cleared.addAndGet((Integer) count)));
         } finally {
             if (cleared.get() > 0) {
                 int count = (int) Math.min(cleared.get(), Integer.MAX_VALUE);
-                rows.context()
-                        .getMapEventPublisher()
-                        .publishMapEvent(engine.getThisAddress(), map, EntryEventType.CLEAR_ALL, count);
+                rows.context().getMapEventPublisher().publishMapEvent(engine.getThisAddress(), map, event, count);
             }
         }
         return cleared.get();

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.client.Client;
+import com.hazelcast.core.EntryEventType;
 import com.hazelcast.internal.dynamicconfig.ConfigurationService;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.LocalMapStats;
@@ -104,6 +105,25 @@ public final class MemberMaps {
                                 partitionOf(data))
                         .joinInternal()
                 != null;
+    }
+
+    /** Drops a map's unlocked copies on all members, and waits for that. {@code IMap.evictAll} would delete the rows of a plain map. */
+    public void dropCopies(String map) {
+        int evicted = engine
+                .getOperationService()
+                .<Integer>invokeOnAllPartitionsAsync(
+                        MapService.SERVICE_NAME,
+                        context().getMapOperationProvider(map).createEvictAllOperationFactory(map))
+                .join()
+                .values()
+                .stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+        if (evicted > 0) {
+            context()
+                    .getMapEventPublisher()
+                    .publishMapEvent(engine.getThisAddress(), map, EntryEventType.EVICT_ALL, evicted);
+        }
     }
 
     /** Asks a partition's owner to load the keys that it lacks. The future completes when the load has begun. */

@@ -33,7 +33,9 @@ final class Clearing {
 
     private static void leaveOutLocked(State state) {
         List<Data> keys = new ArrayList<>(state.getKeys());
-        keys.removeIf(GridRecordStore.of(state)::isLocked);
+        if (!(state.getEntryProcessor() instanceof ClearKeys.LockedToo)) {
+            keys.removeIf(GridRecordStore.of(state)::isLocked);
+        }
         state.setKeys(keys);
     }
 

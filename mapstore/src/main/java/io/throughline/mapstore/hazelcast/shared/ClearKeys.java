@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Members of other releases look this class up by its name, so it must stay in this package.
  */
-public final class ClearKeys implements EntryProcessor<Object, @Nullable Object, Boolean>, DataSerializable {
+public sealed class ClearKeys implements EntryProcessor<Object, @Nullable Object, Boolean>, DataSerializable {
 
     private static final long serialVersionUID = 1;
 
@@ -29,4 +29,9 @@ public final class ClearKeys implements EntryProcessor<Object, @Nullable Object,
 
     @Override
     public void readData(ObjectDataInput in) {}
+
+    /** Clears locked keys too, as {@code destroy} does. */
+    public static final class LockedToo extends ClearKeys {
+        private static final long serialVersionUID = 1;
+    }
 }
