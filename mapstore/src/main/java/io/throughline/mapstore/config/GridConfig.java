@@ -138,14 +138,32 @@ public record GridConfig(
 
     /** Returns the settings of a map that is written through, whether by its name or by a pattern. */
     public Optional<GridMapConfig> map(String name) {
-        return maps.stream()
-                .filter(map -> map.name().equals(name))
-                .findFirst()
-                .or(() -> byPattern(name).map(pattern -> pattern.named(name)));
+        return byName(name).or(() -> byPattern(name).map(pattern -> pattern.named(name)));
     }
 
     private Optional<GridMapConfig> byPattern(String name) {
-        return MapPatterns.isStorable(name) ? patterns.matching(name) : Optional.empty();
+        return MapPatterns.isStorable(name)
+                ? patterns.matching(name)
+                        .filter(pattern ->
+                                patterns.whyLeftInMemory(name, pattern).isEmpty())
+                : Optional.empty();
+    }
+
+    /** Returns the declaration that wins for a name, even if the map is left in memory or its name cannot be stored. */
+    public Optional<GridMapConfig> declarationOf(String name) {
+        return byName(name).or(() -> patterns.matching(name));
+    }
+
+    /**
+     * Returns why the application's settings keep a map in memory that this file would store, as a clause such as "an eviction policy
+     * bounds it". Only the configuration of a running member knows that.
+     */
+    public Optional<String> whyLeftInMemory(String name) {
+        return declarationOf(name).flatMap(declaration -> patterns.whyLeftInMemory(name, declaration));
+    }
+
+    private Optional<GridMapConfig> byName(String name) {
+        return maps.stream().filter(map -> map.name().equals(name)).findFirst();
     }
 
     /** Returns a test of whether {@link #map} finds a name. It is quick enough for every operation. */
@@ -158,7 +176,10 @@ public record GridConfig(
 
     /** Says which maps there are, and what would declare this one, which isn't; without a full stop. */
     public String missing(String map) {
-        return MapDeclaration.missing(map, this);
+        return whyLeftInMemory(map)
+                .map(reason -> "map '" + SettingsText.shown(map) + "' stays in memory, because " + reason
+                        + ". See docs/guides/map-settings.md for how to store it")
+                .orElseGet(() -> MapDeclaration.missing(map, this));
     }
 
     /** Tells whether any map has {@code whole-map-calls: stored}. */

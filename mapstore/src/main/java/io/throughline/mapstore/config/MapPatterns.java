@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which maps are written through although throughline.yaml does not name them (docs/guides/objects.md). Immutable. */
+/** Decides which maps are written through although throughline.yaml does not name them (docs/guides/objects.md). Thread-safe. */
 public final class MapPatterns {
 
     /** An entry of a B-tree index has room for about 2,700 bytes, and a key can take 2,048 of them. */
@@ -27,6 +28,7 @@ public final class MapPatterns {
     private final List<GridMapConfig> declarations;
     private final Set<String> excludedNames;
     private final List<MapPattern> excludedPatterns;
+    private volatile Function<String, Optional<String>> leftInMemory = name -> Optional.empty();
 
     /** @param excluded names and patterns that none of the declarations may take */
     MapPatterns(List<GridMapConfig> declarations, List<String> excluded) {
@@ -75,6 +77,25 @@ public final class MapPatterns {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Called once by the member that has read the file, before it joins. Only a member knows the application's settings, and all of its
+     * parts share this object, so they agree on what is stored.
+     *
+     * @param reasons tells why a map is not stored although its declaration {@linkplain #yields yields}
+     */
+    public void leaveInMemory(Function<String, Optional<String>> reasons) {
+        leftInMemory = reasons;
+    }
+
+    /** Tells whether the application's settings can keep a map from this declaration. Any pattern but {@code *} names its maps. */
+    public static boolean yields(GridMapConfig declaration) {
+        return declaration.isPlain() && MapPattern.ALL.equals(declaration.pattern());
+    }
+
+    Optional<String> whyLeftInMemory(String name, GridMapConfig declaration) {
+        return yields(declaration) ? leftInMemory.apply(name) : Optional.empty();
     }
 
     /** Returns the declarations that take at least one of the names that match another pattern. */

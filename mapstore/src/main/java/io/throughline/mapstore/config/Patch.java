@@ -227,7 +227,12 @@ public enum Patch {
             Kind.FEATURE,
             LackedBy.BOTH,
             "Stores keys and values as Hazelcast has serialized them, and keeps Compact schemas on the shards.",
-            "The member refuses to start if a map has the format any.");
+            "The member refuses to start if a map has the format any."),
+    MAP_SETTINGS(
+            Kind.FEATURE,
+            LackedBy.NONE,
+            "Adds the store to a map's own settings when Hazelcast looks them up.",
+            "The member refuses to start with a pattern or a map that has semantics: plain.");
 
     /** Which members cannot have a patch. A stock member is one that Hazelcast's own code has started. */
     public enum LackedBy {

@@ -21,7 +21,6 @@ import io.throughline.mapstore.feature.wholemap.StoredCalls;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.access.ClockDifference;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.hazelcast.access.OrderedLeave;
 import io.throughline.mapstore.hazelcast.access.PartitionGains;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
@@ -40,13 +39,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Puts one member's core and features together, opens them, and closes them in the right order. Thread-safe. */
 public final class MemberStores implements AutoCloseable {
-
-    private static final Logger log = LoggerFactory.getLogger(MemberStores.class);
 
     /** A shard that does not answer must not keep a member from leaving. */
     private static final Duration FAREWELL = Duration.ofSeconds(2);
@@ -54,6 +49,7 @@ public final class MemberStores implements AutoCloseable {
     private final HazelcastInstance hazelcast;
     private final GridConfig config;
     private final GridMembers gridMembers;
+    private final ConfiguredMaps configured;
     private final MemberCore core;
     private final ChangeFeeds feeds;
     private final Loading loads;
@@ -79,9 +75,11 @@ public final class MemberStores implements AutoCloseable {
         this.config = tables.config();
         MemberInternals member = MemberInternals.of(hazelcast);
         List<ShardPool> pools = shards.stream().map(ShardAccess::pool).toList();
-        // These two may refuse the start, so they come before the core starts its threads.
+        // These three may refuse the start, so they come before the core starts its threads.
         Feature objects = StoredObjects.open(member, config, pools);
         Patches patches = new Patches(member, config);
+        this.configured = new ConfiguredMaps(member, config);
+        configured.install(patches);
         this.gridMembers = new GridMembers(gridId, pools);
         patches.guardJoins(gridMembers);
         this.core = new MemberCore(member, tables, patches, shardMap, shards, meters, whenFenced);
@@ -131,25 +129,12 @@ public final class MemberStores implements AutoCloseable {
         features.forEach(Feature::start);
     }
 
-    /** Hazelcast does not tell the application that it ignores such settings. */
-    private void warnOfIgnoredSettings(GridMapConfig map) {
-        if (new MemberMaps(core.member()).hasDynamicSettings(map.name())) {
-            log.warn(
-                    "The settings that were added at run time for map {} have no effect, because {} writes it through."
-                            + " Put them into hazelcast.yaml",
-                    map.name(),
-                    map.setting());
-        }
-    }
-
     /** @throws RefusedException if throughline.yaml has no such map */
     public MapWiring wire(String map) {
         GridMapConfig mapConfig = config.map(map)
                 .orElseThrow(() -> new RefusedException(
                         ErrorCode.MAP_UNDECLARED, "nothing was stored, as " + config.missing(map), null));
-        if (mapConfig.sharesTable()) {
-            warnOfIgnoredSettings(mapConfig);
-        }
+        configured.wired(mapConfig);
         return new MapWiring(core, core.tables().follow(mapConfig), features);
     }
 

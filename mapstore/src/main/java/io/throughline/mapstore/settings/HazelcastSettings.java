@@ -3,20 +3,16 @@ package io.throughline.mapstore.settings;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ExecutorConfig;
 import com.hazelcast.config.MapConfig;
-import com.hazelcast.config.MapStoreConfig;
-import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.partition.strategy.DefaultPartitioningStrategy;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UndeclaredMaps;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
-import io.throughline.mapstore.internal.NearCacheRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +26,9 @@ public final class HazelcastSettings {
     /** Its threads wait for commits; 16 by default, so a sick shard could take them all (measured). */
     static final String STORE_POOL = "hz:map-store-offloadable";
 
+    /** A stock member lacks this property. */
+    private static final String COMPLETED = "throughline.settings-completed";
+
     private static final String EXCLUDING =
             ". If one of these maps should not be written through, list it under excluded-maps in throughline.yaml";
 
@@ -42,28 +41,12 @@ public final class HazelcastSettings {
      * and the cluster its heartbeats and its majority. Also opens the deserialization filters for the allowed packages.
      */
     public static void complete(Config hazelcast, GridConfig grid) {
-        PatternSettings.uninstall(hazelcast);
-        for (GridMapConfig map : grid.maps()) {
-            // Hazelcast looks settings up under what stands before an @.
-            String base = StringPartitioningStrategy.getBaseName(map.name());
-            if (grid.patterns().matching(base).isPresent()
-                    && !hazelcast.getMapConfigs().containsKey(base)) {
-                continue; // PatternSettings gives it a store without changing what hazelcast.yaml says for other maps.
-            }
-            if (hazelcast.getMapConfigOrNull(map.name()) == null) {
-                hazelcast.addMapConfig(map.isPlain() ? defaults(base).setTimeToLiveSeconds(0) : defaults(base));
-            }
-            useOurStore(hazelcast.getMapConfig(map.name()));
+        hazelcast.setProperty(COMPLETED, "true");
+        if (!MapAdditions.areMadeAtLookup(grid)) {
+            grid.maps().forEach(map -> completeEntry(hazelcast, map, grid));
         }
         if (grid.undeclaredMaps() == UndeclaredMaps.REFUSE) {
             UndeclaredMapSettings.refuse(hazelcast);
-        }
-        PatternSettings.install(hazelcast, grid);
-        for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
-            MapSettings.skipJsonMetadata(map.settings(), map.declaration());
-            if (map.declaration().isSerialized()) {
-                MapSettings.keepSerialized(map.settings());
-            }
         }
         if (!hazelcast.getExecutorConfigs().containsKey(STORE_POOL)) {
             hazelcast.addExecutorConfig(new ExecutorConfig(STORE_POOL, grid.partitions()));
@@ -75,35 +58,25 @@ public final class HazelcastSettings {
 
     /** Gives a map of the grid a Near Cache with the supported settings. To be called before {@link #complete}. */
     public static void addNearCache(Config hazelcast, String map) {
-        String name = StringPartitioningStrategy.getBaseName(map);
-        if (!hazelcast.getMapConfigs().containsKey(name)) {
+        hazelcast.setProperty(MapAdditions.NEAR_CACHE + StringPartitioningStrategy.getBaseName(map), "true");
+    }
+
+    private static void completeEntry(Config hazelcast, GridMapConfig map, GridConfig grid) {
+        // Hazelcast looks settings up under what stands before an @.
+        String name = StringPartitioningStrategy.getBaseName(map.name());
+        MapConfig entry = hazelcast.getMapConfigOrNull(name);
+        if (entry == null) {
+            hazelcast.addMapConfig(GivenSettings.blank(name));
+        } else if (MapAdditions.wantsNearCache(name, hazelcast)) {
             // Other maps may share the settings of a pattern.
-            MapConfig shared = hazelcast.getMapConfigOrNull(name);
-            hazelcast.addMapConfig(shared == null ? defaults(name) : new MapConfig(shared).setName(name));
+            hazelcast.addMapConfig(new MapConfig(entry).setName(name));
         }
-        MapConfig own = hazelcast.getMapConfig(name);
-        NearCacheConfig given = own.getNearCacheConfig();
-        own.setNearCacheConfig(
-                NearCacheRules.supported(given == null ? new NearCacheConfig(name).setCacheLocalEntries(true) : given));
+        MapAdditions.addNearCache(MapAdditions.addTo(hazelcast.getMapConfig(name), map, grid), name, hazelcast);
     }
 
     static void setUnlessSet(Config hazelcast, String property, Object value) {
         if (hazelcast.getProperty(property) == null && System.getProperty(property) == null) {
             hazelcast.setProperty(property, value.toString());
-        }
-    }
-
-    static MapConfig defaults(String name) {
-        return new MapConfig(name)
-                .setBackupCount(MapSettings.BACKUPS)
-                .setTimeToLiveSeconds(MapSettings.TTL_SECONDS)
-                .setMapStoreConfig(new MapStoreConfig().setWriteDelaySeconds(0));
-    }
-
-    static void useOurStore(MapConfig map) {
-        MapStoreConfig store = map.getMapStoreConfig();
-        if (store.getFactoryClassName() == null && store.getFactoryImplementation() == null) {
-            store.setEnabled(true).setFactoryClassName(ThroughlineMapStoreFactory.class.getName());
         }
     }
 
@@ -168,7 +141,7 @@ public final class HazelcastSettings {
         }
         verdicts(hazelcast, grid).forEach(verdict -> unsafe.addAll(verdict.unsafe()));
         unsafe.addAll(LeaseSettings.judge(hazelcast, grid));
-        unsafe.addAll(PatternSettings.judge(hazelcast, grid));
+        unsafe.addAll(MapConflicts.judge(hazelcast, grid));
         return unsafe.stream().distinct().toList();
     }
 
@@ -187,14 +160,16 @@ public final class HazelcastSettings {
 
     /** Where a member completes its settings by itself, nothing is missing; nor where the settings of all maps have a store. */
     private static void refuseMissing(Config hazelcast, GridConfig grid) {
-        if (!grid.patterns().isEmpty() && !PatternSettings.isInstalled(hazelcast)) {
+        if (!grid.patterns().isEmpty() && hazelcast.getProperty(COMPLETED) == null) {
             throw new StartRefusedException("a stock Hazelcast member cannot write maps through by a pattern ("
                     + grid.patterns().declarations().get(0).setting() + " in " + grid.file()
                     + "). Declare each map by its name, or start the member with grid-member or Throughline.join");
         }
         List<String> missing = new ArrayList<>();
         for (GridMapConfig map : grid.maps()) {
-            if (hazelcast.getMapConfigOrNull(map.name()) == null && !UndeclaredMapSettings.areStored(hazelcast)) {
+            if (hazelcast.getMapConfigOrNull(map.name()) == null
+                    && !MapAdditions.areMadeAtLookup(grid)
+                    && !UndeclaredMapSettings.areStored(hazelcast)) {
                 missing.add("\"" + StringPartitioningStrategy.getBaseName(map.name()) + "\": *written-through");
             }
         }
@@ -208,10 +183,10 @@ public final class HazelcastSettings {
         }
     }
 
-    /** Returns the settings of all maps that are written through. There is at least one. */
+    /** Returns the settings of all maps that are written through, with the time to live of their copies. There is at least one. */
     public static List<MapConfig> ofStoredMaps(Config hazelcast, GridConfig grid) {
         return StoredMap.allOf(hazelcast, grid).stream()
-                .map(StoredMap::settings)
+                .map(map -> new MapConfig(map.settings()).setTimeToLiveSeconds(map.secondsInMemory()))
                 .toList();
     }
 

@@ -2,7 +2,6 @@ package io.throughline.mapstore.settings;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
-import com.hazelcast.config.MergePolicyConfig;
 import com.hazelcast.config.SplitBrainProtectionConfig;
 import com.hazelcast.spi.merge.DiscardMergePolicy;
 import com.hazelcast.spi.properties.ClusterProperty;
@@ -70,15 +69,6 @@ final class LeaseSettings {
         boolean protect = grid.majority() > 1;
         if (protect && !hazelcast.getSplitBrainProtectionConfigs().containsKey(Membership.MAJORITY)) {
             hazelcast.addSplitBrainProtectionConfig(majority(grid, new HazelcastProperties(hazelcast)));
-        }
-        for (StoredMap map : StoredMap.allOf(hazelcast, grid)) {
-            MapConfig config = map.settings();
-            if (protect && config.getSplitBrainProtectionName() == null) {
-                config.setSplitBrainProtectionName(Membership.MAJORITY);
-            }
-            config.setMergePolicyConfig(new MergePolicyConfig()
-                    .setPolicy(DiscardMergePolicy.class.getName())
-                    .setBatchSize(MergePolicyConfig.DEFAULT_BATCH_SIZE));
         }
     }
 

@@ -4,9 +4,7 @@ import com.hazelcast.config.CacheDeserializedValues;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
-import com.hazelcast.config.MetadataPolicy;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.internal.NearCacheRules;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,12 +34,20 @@ final class MapSettings {
     static Verdict judge(MapConfig map, GridMapConfig formats, Duration overlay) {
         MapSettings settings = new MapSettings(map, overlay);
         settings.judgeStore(map.getMapStoreConfig());
-        if (!formats.isPlain()) {
+        settings.judgePartitioning(formats);
+        if (formats.isPlain()) {
+            settings.judgeOverlay(formats);
+        } else {
+            int ofAnyMap = settings.unsafe.size();
             settings.judgeMemory();
+            settings.judgeReads();
+            settings.judgeFormats(formats);
+            settings.judgeExpiry(formats);
+            if (settings.unsafe.size() > ofAnyMap && !formats.hasUserTable() && !formats.keepsEntries()) {
+                settings.unsafe.add("with semantics: plain in throughline.yaml, map." + map.getName()
+                        + " would apply as it does to a map without a store");
+            }
         }
-        settings.judgeReads();
-        settings.judgeFormats(formats);
-        settings.judgeExpiry(formats);
         return new Verdict(settings.unsafe, settings.questionable);
     }
 
@@ -58,6 +64,14 @@ final class MapSettings {
         }
         if (!store.isOffload()) {
             refuse("map-store.offload", false, "true", "one store would hold up a whole partition thread");
+        }
+    }
+
+    private void judgeOverlay(GridMapConfig plain) {
+        if (overlay.compareTo(GridMapConfig.PLAIN_COPY_TTL) < 0) {
+            unsafe.add("fallback.overlay in throughline.yaml should be at least "
+                    + GridMapConfig.PLAIN_COPY_TTL.toSeconds() + " s, for which memory holds the entries of "
+                    + plain.setting() + ": a resilient client would read what it wrote directly from memory too early");
         }
     }
 
@@ -97,7 +111,7 @@ final class MapSettings {
     }
 
     private void judgeExpiry(GridMapConfig stored) {
-        if (stored.rowsExpire() && !stored.isPlain() && map.getMaxIdleSeconds() > 0) {
+        if (stored.rowsExpire() && map.getMaxIdleSeconds() > 0) {
             refuse(
                     "max-idle-seconds",
                     map.getMaxIdleSeconds(),
@@ -116,7 +130,7 @@ final class MapSettings {
         }
     }
 
-    private void judgeFormats(GridMapConfig formats) {
+    private void judgePartitioning(GridMapConfig formats) {
         boolean strategy = map.getPartitioningStrategyConfig() != null
                 || !map.getPartitioningAttributeConfigs().isEmpty();
         if (strategy && !formats.hasSerializedKeys()) {
@@ -126,6 +140,9 @@ final class MapSettings {
                     "none",
                     "the shard of a key is found by its whole key, unless key-format is any");
         }
+    }
+
+    private void judgeFormats(GridMapConfig formats) {
         if (!formats.isSerialized()) {
             return;
         }
@@ -135,24 +152,6 @@ final class MapSettings {
         }
         if (map.getCacheDeserializedValues() == CacheDeserializedValues.ALWAYS) {
             refuse("cache-deserialized-values", "ALWAYS", "NEVER", why);
-        }
-    }
-
-    /** By default, Hazelcast deserializes every value as soon as a map has an index, and a failure of that fails the put. */
-    static void keepSerialized(MapConfig map) {
-        if (map.getCacheDeserializedValues() == CacheDeserializedValues.INDEX_ONLY) {
-            map.setCacheDeserializedValues(CacheDeserializedValues.NEVER);
-        }
-    }
-
-    /**
-     * By default, the owner and each backup parse every JSON value and keep a tree of its fields, to speed up queries in memory. That tree
-     * can be larger than the value, and no limit of the heap counts it ({@code JsonMetadataMutationObserver}), so kept entries must not have
-     * it. Other maps keep it if their queries read memory.
-     */
-    static void skipJsonMetadata(MapConfig map, GridMapConfig stored) {
-        if (stored.keepsEntries() || stored.wholeMapCalls() != WholeMapCalls.MEMORY) {
-            map.setMetadataPolicy(MetadataPolicy.OFF);
         }
     }
 

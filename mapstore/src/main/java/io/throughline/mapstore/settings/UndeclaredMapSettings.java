@@ -17,6 +17,8 @@ public final class UndeclaredMapSettings {
     /** Jet's and SQL's maps have settings of their own, those of Management Center and tiered storage haven't. */
     private static final String INTERNAL = "__";
 
+    private static final String REFUSING = "throughline.refuses-undeclared";
+
     private UndeclaredMapSettings() {}
 
     /** Gives them our store, which refuses what throughline.yaml doesn't name; but not where a store of the user's own takes them. */
@@ -26,8 +28,14 @@ public final class UndeclaredMapSettings {
         maps.putIfAbsent(INTERNAL + "*", new MapConfig(rest).setName(INTERNAL + "*"));
         Stream.concat(Stream.of(rest), Stream.ofNullable(maps.get("*")))
                 .filter(map -> !map.getMapStoreConfig().isEnabled())
-                .forEach(map -> map.setMapStoreConfig(
-                        new MapStoreConfig().setFactoryClassName(ThroughlineMapStoreFactory.class.getName())));
+                .forEach(map -> map.setMapStoreConfig(new MapStoreConfig()
+                        .setFactoryClassName(ThroughlineMapStoreFactory.class.getName())
+                        .setProperty(REFUSING, "true")));
+    }
+
+    /** Tells whether an entry has got its store from {@link #refuse}, and not from the user. */
+    static boolean isRefusing(MapConfig entry) {
+        return entry.getMapStoreConfig().getProperty(REFUSING) != null;
     }
 
     static boolean areStored(Config hazelcast) {

@@ -111,10 +111,11 @@ class HazelcastSettingsTest {
 
     @Test
     void a_setting_that_a_pattern_gives_is_refused_by_the_patterns_name() {
-        Config config = new Config().addMapConfig(new MapConfig("k*").setTimeToLiveSeconds(0));
+        Config config = new Config().addMapConfig(new MapConfig("k*").setTimeToLiveSeconds(60));
         HazelcastSettings.complete(config, GRID);
         assertThatThrownBy(() -> HazelcastSettings.check(config, GRID))
-                .hasMessageContaining("map.k*.time-to-live-seconds is 0");
+                .hasMessageContaining("map.k*.time-to-live-seconds is 60")
+                .hasMessageContaining("semantics: plain");
     }
 
     @Test

@@ -7,9 +7,9 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
-import com.hazelcast.config.QueueConfig;
 import com.hazelcast.config.matcher.RegexConfigPatternMatcher;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import java.io.IOException;
@@ -25,9 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PatternSettingsTest {
 
     private static final String STORE = "undeclared-maps: store\n";
-    private static final String PATTERNS =
-            "maps: {kv: {value-format: text}, 'orders-*': {value-format: text}, '*jet.records': {value-format: text}}\n";
-    private static final String EXCLUDED = "excluded-maps: [orders-tmp, 'sessions-*']\n";
+    private static final String DROP_IN = STORE + "semantics: plain\n";
 
     @TempDir
     Path temp;
@@ -48,57 +46,16 @@ class PatternSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {STORE, PATTERNS, STORE + PATTERNS})
-    void hazelcast_gives_our_store_to_exactly_the_maps_that_the_file_takes(String settings) throws IOException {
-        GridConfig grid = grid(settings + EXCLUDED);
-        Config hazelcast = new Config()
-                .addMapConfig(entry("orders-eu-*"))
-                .addMapConfig(entry("orders-big"))
-                .addMapConfig(entry("*-cache"))
-                .addMapConfig(new MapConfig("sessions-*").setTimeToLiveSeconds(3_600))
-                .addQueueConfig(new QueueConfig("orders-*").setMaxSize(7));
-
-        started(started(hazelcast, grid), grid);
-
-        List<String> names = List.of(
-                "kv",
-                "default",
-                "other",
-                "other@eu",
-                "other-cache",
-                "orders-1",
-                "orders-eu-1",
-                "orders-big",
-                "orders-1-cache",
-                "orders-tmp",
-                "sessions-1",
-                "my.jet.records",
-                "__jet.records",
-                "__mc.config");
-        for (String name : names) {
-            MapConfig found = hazelcast.findMapConfig(name);
-            boolean ours = grid.map(name).isPresent();
-            assertThat(found.getMapStoreConfig().isEnabled()).as(name).isEqualTo(ours);
-            assertThat(found.getSplitBrainProtectionName() != null).as(name).isEqualTo(ours);
-        }
-        assertThat(hazelcast.findMapConfig("orders-1").getTimeToLiveSeconds()).isEqualTo(5);
-        assertThat(hazelcast.findMapConfig("orders-eu-1").getTimeToLiveSeconds())
-                .isEqualTo(3);
-        assertThat(hazelcast.findMapConfig("sessions-1").getTimeToLiveSeconds()).isEqualTo(3_600);
-        assertThat(hazelcast.findMapConfig("orders-tmp").getTimeToLiveSeconds()).isZero();
-        assertThat(hazelcast.findQueueConfig("orders-1").getMaxSize()).isEqualTo(7);
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"carts", "carts-*"})
     void settings_that_break_a_promise_are_refused_unless_the_map_is_excluded(String name) throws IOException {
         GridConfig grid = grid(STORE);
-        MapConfig unsafe = new MapConfig(name).setInMemoryFormat(InMemoryFormat.OBJECT);
+        MapConfig unsafe = new MapConfig(name).setTimeToLiveSeconds(60).setInMemoryFormat(InMemoryFormat.OBJECT);
 
         assertThatThrownBy(() -> started(new Config().addMapConfig(new MapConfig(unsafe)), grid))
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContainingAll(
-                        "map." + name + ".time-to-live-seconds is 0",
+                        "map." + name + ".time-to-live-seconds is 60",
+                        "semantics: plain",
                         "map." + name + ".in-memory-format is OBJECT",
                         "list it under excluded-maps");
         started(new Config().addMapConfig(unsafe), grid(STORE + "excluded-maps: ['" + name + "']\n"));
@@ -116,26 +73,56 @@ class PatternSettingsTest {
                 .hasMessageContainingAll("map." + name + ".map-store names another store", "excluded-maps");
     }
 
-    @Test
-    void settings_that_are_added_at_run_time_may_not_come_first() throws IOException {
-        GridConfig grid = grid(STORE);
-        Config hazelcast = new Config().setProperty("hazelcast.data.search.dynamic.config.first.enabled", "true");
+    @ParameterizedTest
+    @ValueSource(strings = {"carts", "carts-*", "default"})
+    void an_entry_that_was_written_for_a_cache_does_not_end_the_rows_of_a_plain_map(String name) throws IOException {
+        GridConfig grid = grid(DROP_IN);
+        MapConfig advised = entry(name).setTimeToLiveSeconds(5);
+        MapConfig shipped = entry(name)
+                .setMapStoreConfig(
+                        new MapStoreConfig().setFactoryClassName(ThroughlineMapStoreFactory.class.getName()));
 
-        assertThatThrownBy(() -> started(hazelcast, grid)).hasMessageContaining("dynamic.config.first.enabled is true");
+        for (MapConfig old : List.of(advised, shipped)) {
+            assertThatThrownBy(() -> started(new Config().addMapConfig(old), grid))
+                    .hasMessageContainingAll("map." + name + " seems written for semantics: cache", "deletes the rows");
+        }
+        started(new Config().addMapConfig(advised.setMaxIdleSeconds(5)), grid);
+        started(new Config().addMapConfig(entry(name)), grid);
     }
 
-    /** Our store refuses such a name. Without the store, the map would be kept in memory only. */
     @Test
-    void a_map_that_is_named_like_a_pattern_of_hazelcast_gets_our_store() throws IOException {
-        GridConfig grid = grid(PATTERNS + EXCLUDED);
-        Config hazelcast = started(started(new Config().addMapConfig(entry("orders-*")), grid), grid);
+    void the_store_that_refuses_undeclared_maps_does_not_look_like_the_shipped_entry() throws IOException {
+        started(
+                new Config().addMapConfig(entry("default")),
+                grid("undeclared-maps: refuse\nmaps: {kv: {value-format: text, semantics: plain}}\n"));
+    }
 
-        MapConfig mistaken = hazelcast.findMapConfig("orders-*");
-        MapConfig excluded = hazelcast.findMapConfig("orders-tmp");
+    @Test
+    void a_plain_map_that_the_file_names_cannot_have_a_store_of_its_own() throws IOException {
+        GridConfig naming = grid(DROP_IN + "maps: {carts: {value-format: text}}\n");
+        Config hazelcast = new Config()
+                .addMapConfig(entry("carts").setMapStoreConfig(new MapStoreConfig().setClassName("com.example.Store")));
 
-        assertThat(mistaken.getMapStoreConfig().isEnabled()).isTrue();
-        assertThat(excluded.getMapStoreConfig().isEnabled()).isFalse();
-        assertThat(excluded.getTimeToLiveSeconds()).isEqualTo(3);
+        started(hazelcast, grid(DROP_IN));
+        assertThatThrownBy(() -> started(hazelcast, naming))
+                .hasMessageContaining("map.carts.map-store names another store");
+    }
+
+    @Test
+    void the_overlay_must_outlast_the_copy_of_a_plain_map() throws IOException {
+        GridConfig grid = grid(DROP_IN + "fallback: {overlay: 2s}\n");
+
+        assertThatThrownBy(() -> started(new Config(), grid))
+                .hasMessageContaining("fallback.overlay in throughline.yaml should be at least 5 s");
+    }
+
+    @Test
+    void the_entries_stay_as_the_application_wrote_them() throws IOException {
+        GridConfig grid = grid(DROP_IN + "maps: {kv: {value-format: text, semantics: cache}}\n");
+
+        Config hazelcast = started(started(new Config().addMapConfig(new MapConfig("*")), grid), grid);
+
+        assertThat(hazelcast.getMapConfigs().values()).containsExactly(new MapConfig("*"));
     }
 
     @Test
@@ -147,7 +134,7 @@ class PatternSettingsTest {
 
         assertThatThrownBy(() -> started(hazelcast, grid))
                 .isInstanceOf(StartRefusedException.class)
-                .hasMessageContainingAll("RegexConfigPatternMatcher", "in memory only");
+                .hasMessageContainingAll("RegexConfigPatternMatcher", "were not checked");
     }
 
     @Test

@@ -20,6 +20,10 @@ public record NearCacheSupport(MemberCore core) implements Feature {
 
     @Override
     public void start() {
-        NearCacheWatch.start(core.member(), core.config().storedMaps(), core.meters());
+        // A plain map promises of a Near Cache what Hazelcast does.
+        NearCacheWatch.start(
+                core.member(),
+                name -> core.config().map(name).filter(map -> !map.isPlain()).isPresent(),
+                core.meters());
     }
 }

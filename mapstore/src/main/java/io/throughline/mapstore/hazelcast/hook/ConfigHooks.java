@@ -1,0 +1,85 @@
+package io.throughline.mapstore.hazelcast.hook;
+
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.internal.dynamicconfig.ClusterWideConfigurationService;
+import com.hazelcast.internal.dynamicconfig.DynamicConfigListener;
+import com.hazelcast.internal.dynamicconfig.DynamicConfigurationAwareConfig;
+import com.hazelcast.internal.dynamicconfig.search.ConfigSearch;
+import com.hazelcast.internal.dynamicconfig.search.ConfigSupplier;
+import com.hazelcast.internal.dynamicconfig.search.Searcher;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The hooks into a member's configuration. */
+public final class ConfigHooks {
+
+    /** Answers for Hazelcast's two ways to look a map's settings up. */
+    public interface Lookup {
+
+        /** For {@code findMapConfig}, whose result Hazelcast copies and creates the map with. */
+        MapConfig find(String map);
+
+        /** For {@code getMapConfig}, whose caller may change the result. Hazelcast's answer adds an entry if there is none. */
+        MapConfig edit(String map, Supplier<MapConfig> hazelcasts);
+    }
+
+    private static final String DEFAULT = "default";
+
+    private final NodeEngineImpl engine;
+
+    public ConfigHooks(MemberInternals member) {
+        this.engine = member.engine();
+    }
+
+    /** {@code getMapConfigOrNull} and {@code addMapConfig} go on seeing the entries as they were written. */
+    @SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast uses one searcher for all kinds of settings.
+    public void replaceLookup(Lookup lookup) throws ReflectiveOperationException {
+        ConfigSupplier<MapConfig> ofMaps = ConfigSearch.supplierFor(MapConfig.class);
+        PrivateFields.<Searcher>wrap(
+                DynamicConfigurationAwareConfig.class,
+                "configSearcher",
+                engine.getConfig(),
+                hazelcasts -> (name, fallback, kind) -> {
+                    if (!kind.equals(ofMaps)) {
+                        return hazelcasts.getConfig(name, fallback, kind);
+                    }
+                    return isFinding(name, fallback)
+                            ? lookup.find(name)
+                            : lookup.edit(name, () -> (MapConfig) hazelcasts.getConfig(name, fallback, kind));
+                });
+    }
+
+    /** {@code getMapConfig} falls back on the name itself, so for the name "default" only the caller tells the two apart. */
+    private static boolean isFinding(String name, String fallback) {
+        return DEFAULT.equals(fallback)
+                && (!name.equals(DEFAULT)
+                        || StackWalker.getInstance()
+                                .walk(frames -> frames.anyMatch(
+                                        frame -> frame.getMethodName().equals("findMapConfig"))));
+    }
+
+    /** Calls a listener when this member has got a new entry for maps, and before {@code addMapConfig} returns. */
+    public void onAddedEntry(Consumer<MapConfig> listener) throws ReflectiveOperationException {
+        PrivateFields.<Object>wrap(
+                ClusterWideConfigurationService.class,
+                "listener",
+                engine.getConfigurationService(),
+                hazelcasts -> Proxy.newProxyInstance(
+                        DynamicConfigListener.class.getClassLoader(),
+                        new Class<?>[] {DynamicConfigListener.class},
+                        (proxy, method, arguments) -> {
+                            if (arguments != null && arguments[0] instanceof MapConfig entry) {
+                                listener.accept(entry);
+                            }
+                            try {
+                                return method.invoke(hazelcasts, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw e.getCause();
+                            }
+                        }));
+    }
+}
