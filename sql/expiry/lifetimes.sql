@@ -9,7 +9,9 @@ BEGIN
     ALTER TABLE "${schema}".entries
         ADD COLUMN ttl_ms bigint DEFAULT 0,
         ADD COLUMN max_idle_ms bigint DEFAULT 0,
-        ADD COLUMN ttl_start timestamptz NOT NULL DEFAULT now();
+        ADD COLUMN ttl_start timestamptz NOT NULL DEFAULT now(),
+        -- A key that is too long for the index. The column key then has its digest (docs/guides/sql.md).
+        ADD COLUMN long_key bytea;
     -- The defaults were for existing rows, which keep their ends.
     ALTER TABLE "${schema}".entries ALTER COLUMN ttl_ms DROP DEFAULT, ALTER COLUMN max_idle_ms DROP DEFAULT;
     CREATE INDEX entries_without_lifetime ON "${schema}".entries (partition) WHERE max_idle_ms IS NULL;

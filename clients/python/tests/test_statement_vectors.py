@@ -32,9 +32,9 @@ PLACEHOLDER = re.compile(r"%\((\w+)\)s")
 
 
 def queries_of(settings, columns=()):
-    def write(kind, seal):
+    def write(kind, seal, long_key=False):
         """Leaves out BEGIN and the guard, and the three statements that end the transaction."""
-        return statements.write(settings, kind, seal, CommitGuard(Durability.STANDBYS, True), columns)[3:-4]
+        return statements.write(settings, kind, seal, CommitGuard(Durability.STANDBYS, True), columns, long_key=long_key)[3:-4]
 
     return {
         "seal": write(Kind.PUT, True)[:1],
@@ -42,6 +42,7 @@ def queries_of(settings, columns=()):
         "read": [statements.read(settings)],
         "read_on_standby": statements.read_on_standby(settings)[1:],
         "locker": [statements.locker(settings)],
+        **({"long_key": write(Kind.PUT, True, True)} if settings.plain and settings.key_format is KeyFormat.ANY else {}),
     }
 
 
@@ -51,11 +52,15 @@ def parameters_of(key_format, value_format, name):
             return base64.b64encode(serialized.to_column(serialized_string(text))).decode()
         return base64.b64encode(text.encode()).decode() if value_format is ValueFormat.BINARY else text
 
+    long_key = serialized.LongKey.of(serialized.SerializedKey(serialized_string("k" * 2037)))
+    key = base64.b64encode(long_key).decode() if name == "long_key" else KEYS[key_format]
     return {
         "map": "m-1",
         "maps": ["m-1"],
-        "key": KEYS[key_format],
-        "keys": [KEYS[key_format]],
+        "key": key,
+        "keys": [key],
+        "long_keys": [base64.b64encode(long_key.whole).decode()],
+        "partitions": [7],
         "partition": 7,
         "value": None if name == "remove" else column("[1]"),
         "expected": column("[0]"),

@@ -17,6 +17,7 @@ from throughline.settings import KeyFormat, MapSettings, ValueFormat
 
 MAX_KEY_BYTES = 512
 _MAX_SERIALIZED_KEY_BYTES = 2048
+_MAX_LONG_KEY_BYTES = 65 << 10
 _MAX_JSON_DEPTH = 500
 
 # As the key column holds it.
@@ -45,6 +46,8 @@ class KeyType(ABC):
 
     @staticmethod
     def of(settings: MapSettings) -> "KeyType":
+        if settings.plain and settings.key_format is KeyFormat.ANY:
+            return _ShortOrLongKeys()
         return _KEY_TYPES[settings.key_format]
 
     @abstractmethod
@@ -108,15 +111,25 @@ class _SerializedKeys(KeyType):
     column_type = "bytea"
 
     def column(self, key: Data) -> bytes:
-        size = len(key.buffer)
-        if size > _MAX_SERIALIZED_KEY_BYTES:
-            raise InvalidRow(
-                "KEY_INVALID", f"the serialized key has {size} bytes, and keys have at most {_MAX_SERIALIZED_KEY_BYTES}"
-            )
+        if len(key.buffer) > _MAX_SERIALIZED_KEY_BYTES:
+            way_out = f". A map with semantics: plain takes keys of up to {_MAX_LONG_KEY_BYTES} bytes"
+            raise _too_long(key, _MAX_SERIALIZED_KEY_BYTES, way_out)
         return serialized.SerializedKey(key.buffer)
 
     def cached(self, column: Any) -> Data:
-        return _data(column)
+        return _data(column.whole if isinstance(column, serialized.LongKey) else column)
+
+
+class _ShortOrLongKeys(_SerializedKeys):
+    def column(self, key: Data) -> bytes:
+        if len(key.buffer) > _MAX_LONG_KEY_BYTES:
+            raise _too_long(key, _MAX_LONG_KEY_BYTES)
+        whole = serialized.SerializedKey(key.buffer)
+        return whole if len(whole) <= _MAX_SERIALIZED_KEY_BYTES else serialized.LongKey.of(whole)
+
+
+def _too_long(key: Data, limit: int, way_out: str = "") -> InvalidRow:
+    return InvalidRow("KEY_INVALID", f"the serialized key has {len(key.buffer)} bytes, and keys have at most {limit}{way_out}")
 
 
 def _data(buffer: bytes) -> Data:

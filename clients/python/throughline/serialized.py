@@ -8,6 +8,7 @@ Python clients to the same layouts.
 from __future__ import annotations
 
 import base64
+import hashlib
 import struct
 import zlib
 from uuid import UUID
@@ -19,6 +20,7 @@ HEADER_BYTES = 8
 
 _VERSION = b"\x01"
 _CHECKSUM_BYTES = 4
+_DIGEST = struct.Struct(">ii32s")
 _NO_HASH = bytes(HASH_BYTES)
 _PREFIXES = ("long:", "integer:", "uuid:", "json:", "text:", "bytes:")
 
@@ -55,6 +57,21 @@ class SerializedKey(bytes):
     def __str__(self) -> str:
         readable = _readable(self) if self.startswith(_NO_HASH) else None
         return readable or "bytes:" + base64.b64encode(self).decode()
+
+
+class LongKey(bytes):
+    """The key column of a key that is too long for an index: its length, the type id of null, and its SHA-256 (LongKey.java)."""
+
+    whole: SerializedKey
+
+    @classmethod
+    def of(cls, whole: SerializedKey) -> LongKey:
+        digest = cls(_DIGEST.pack(len(whole), type_ids.CONSTANT_TYPE_NULL, hashlib.sha256(whole).digest()))
+        digest.whole = whole
+        return digest
+
+    def __str__(self) -> str:
+        return str(self.whole)
 
 
 def _readable(key: bytes) -> str | None:

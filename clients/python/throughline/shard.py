@@ -309,8 +309,9 @@ class DirectShard:
         connection.warned = False
         # A remove has no value that an interceptor could change.
         condition = "false" if write.value is None else self._marks.condition(connection)
-        queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns, condition)
-        _, before, *_, row, _, _, _, after = connection.in_one_round_trip(queries, parameters)
+        of_long_key = statements.long_key_parameters(write.map, write.operation.key, write.operation.partition)
+        queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns, condition, bool(of_long_key))
+        _, before, *_, row, _, _, _, after = connection.in_one_round_trip(queries, {**parameters, **of_long_key})
         obstacle, intercepted, marked, _ = _row(before)
         taken, not_before, column, attempts, now = _row(row)
         in_force, only_standbys = _row(after)

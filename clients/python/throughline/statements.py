@@ -19,6 +19,7 @@ from psycopg import sql
 
 from throughline.commit_guard import CommitGuard, Obstacle
 from throughline.rows import Column, Key, KeyType, ValueType
+from throughline.serialized import LongKey
 from throughline.settings import MapSettings
 from throughline.table_shape import TableShape
 from throughline.table_statements import NOW as _NOW
@@ -134,12 +135,21 @@ WHERE given.deadline <= {_NOW} + %(max_skew)s{_KNOWS_EXPIRY}
 ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
 WHERE row.not_before < excluded.not_before"""
 
+# Gives a long key a row with its bytes, and locks it. The other statements know only its digest (EntriesLongKeys.java).
+_RESERVE = f"""
+INSERT INTO {{table}} AS row (<<map, >>key, partition, long_key, written_at)
+SELECT *, clock_timestamp() FROM unnest(<<%(maps)s::text[], >>%(keys)s::bytea[], %(partitions)s::smallint[], %(long_keys)s::bytea[])
+WHERE {{condition}}{_KNOWS_EXPIRY}
+ON CONFLICT (<<map, >>key) DO UPDATE SET long_key = excluded.long_key WHERE row.long_key IS NULL"""
+
 _GIVEN = """(VALUES (<<%(map)s::text, >>%(key)s::{key_type}, %(partition)s::smallint, %(value)s::{type}, %(deadline)s::bigint,
         %(id)s::bigint[[, %(ttl)s::bigint]]))
     AS given (<<map, >>key, partition, value, deadline, id[[, ttl]])"""
 
+_GUARD_ALLOWS = "current_setting('throughline.may_write', true) = 'true'"
+
 _MAY_WRITE = f"""given.deadline <= {_NOW} + %(max_skew)s
-    AND current_setting('throughline.may_write', true) = 'true'{_KNOWS_EXPIRY}"""
+    AND {_GUARD_ALLOWS}{_KNOWS_EXPIRY}"""
 
 # An id and a time for each of the last four operations. Where the oldest of them was taken after an earlier copy was sent,
 # the row may have taken that copy and forgotten it.
@@ -238,13 +248,19 @@ ORDER BY xact_start"""
 
 @lru_cache(maxsize=1024)
 def write(
-    map: MapSettings, kind: Kind, seal: bool, guard: CommitGuard, columns: Tuple[str, ...] = (), marked: str = "false"
+    map: MapSettings,
+    kind: Kind,
+    seal: bool,
+    guard: CommitGuard,
+    columns: Tuple[str, ...] = (),
+    marked: str = "false",
+    long_key: bool = False,
 ) -> List[sql.Composed]:
     """Brings second what the guard found before, fifth from the end what the row says now, and last what the guard found after.
 
     The columns are those that are written in a user's table. If the condition `marked` holds, only the seal is written.
     """
-    rows = _write_user_row(_of_table(map, map.shape), kind, seal, columns) if map.shape else _write_entry(map, kind, seal)
+    rows = _write_user_row(_of_table(map, map.shape), kind, seal, columns) if map.shape else _write_entry(map, kind, seal, long_key)
     # Deferred constraints run while the transaction is open: their error in the COMMIT could not be told from one behind it.
     # The time limit is lifted before the COMMIT, whose cancelled wait for the standbys would be reported as a success.
     before = ["BEGIN", guard.before(marked), "SELECT set_config('statement_timeout', %(time_limit)s, true)"]
@@ -252,11 +268,23 @@ def write(
     return [*(_composed(map, query) for query in before), *rows, *(_composed(map, query) for query in after)]
 
 
-def _write_entry(map: MapSettings, kind: Kind, seal: bool) -> List[sql.Composed]:
+def _write_entry(map: MapSettings, kind: Kind, seal: bool, long_key: bool) -> List[sql.Composed]:
     guarded = _REPLACE if kind is Kind.REPLACE else _UPSERT
     if kind is Kind.PUT_IF_ABSENT:
         guarded += _IF_ABSENT_OR_EXPIRED if map.rows_expire else _IF_ABSENT
-    return [_composed(map, query) for query in (*([_SEAL] if seal else []), guarded, _OUTCOME)]
+
+    def reserve(condition: str) -> List[str]:
+        return [_RESERVE.replace("{condition}", condition)] if long_key else []
+
+    sealing = [*reserve("true"), _SEAL] if seal else []
+    return [_composed(map, query) for query in (*sealing, *reserve(_GUARD_ALLOWS), guarded, _OUTCOME)]
+
+
+def long_key_parameters(map: MapSettings, key: Key, partition: int) -> Dict[str, Any]:
+    """Returns the further parameters that the write of a long key needs, and none for a short key."""
+    if not isinstance(key, LongKey):
+        return {}
+    return {**read_parameters(map, [key]), "partitions": [partition], "long_keys": [key.whole]}
 
 
 def _write_user_row(table: TableStatements, kind: Kind, seal: bool, columns: Tuple[str, ...]) -> List[sql.Composed]:

@@ -18,7 +18,8 @@ final class MapDeclaration {
     static String missing(String map, GridConfig config) {
         if (config.patterns().matching(map).isPresent()) {
             return "the map's name '" + SettingsText.shown(map) + "' cannot be stored; expected: "
-                    + MapPatterns.NAME_RULE;
+                    + MapPatterns.NAME_RULE
+                    + ". Rename the map, or keep it in memory with a pattern under excluded-maps";
         }
         List<GridMapConfig> maps = config.tables();
         List<String> names = maps.stream().map(GridMapConfig::name).toList();

@@ -19,4 +19,9 @@ public interface Key extends Comparable<Key> {
 
     /** Returns a cheap estimate of its size in bytes, for the limits of a batch. */
     int estimatedBytes();
+
+    /** Tells whether this is a {@link LongKey} that was read from the key's column. It names its row, but has no {@link #toObject}. */
+    default boolean isOnlyDigest() {
+        return false;
+    }
 }

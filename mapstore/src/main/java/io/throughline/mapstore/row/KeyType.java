@@ -17,8 +17,13 @@ public interface KeyType {
             case LONG -> NumberKeys.LONG;
             case INTEGER -> NumberKeys.INTEGER;
             case UUID -> UuidKeys.INSTANCE;
-            case ANY -> SerializedKeys.INSTANCE;
+            case ANY -> SerializedKeys.SHORT;
         };
+    }
+
+    /** As {@link #of}, for a table that can also hold a {@link LongKey}. */
+    static KeyType withLongKeys(KeyFormat format) {
+        return format == KeyFormat.ANY ? SerializedKeys.SHORT_OR_LONG : of(format);
     }
 
     /** Returns the type of {@code String} keys. */

@@ -11,10 +11,14 @@ import java.util.Optional;
  * without the key's class.
  */
 enum SerializedKeys implements KeyType {
-    INSTANCE;
+    SHORT,
+    SHORT_OR_LONG;
 
     /** An entry of a B-tree holds 2,704 bytes. Java serialization needs a few hundred for a key of several fields. */
-    private static final int MAX_BYTES = 2048;
+    private static final int MAX_SHORT_BYTES = 2048;
+
+    /** This is 64 KiB of content, and room for what serialization adds. */
+    private static final int MAX_LONG_BYTES = 65 << 10;
 
     private record SerializedKey(Serialized toObject) implements Key {
 
@@ -54,13 +58,33 @@ enum SerializedKeys implements KeyType {
         if (!(key instanceof Serialized serialized)) {
             throw new InvalidRowException(ErrorCode.KEY_TYPE, SerializedValues.notSerialized("key", key));
         }
-        if (serialized.bytes().length > MAX_BYTES) {
+        int bytes = serialized.bytes().length;
+        if (bytes > (this == SHORT ? MAX_SHORT_BYTES : MAX_LONG_BYTES)) {
             throw new InvalidRowException(
                     ErrorCode.KEY_INVALID,
-                    "the key has " + serialized.bytes().length + " bytes when it is serialized, and keys have at most "
-                            + MAX_BYTES);
+                    "the key has " + bytes + " bytes when it is serialized, and keys have at most "
+                            + (this == SHORT
+                                    ? MAX_SHORT_BYTES + ". A map with semantics: plain takes keys of up to "
+                                            + MAX_LONG_BYTES + " bytes"
+                                    : MAX_LONG_BYTES));
         }
-        return new SerializedKey(serialized);
+        Key checked = keyOf(serialized);
+        if (checked.isOnlyDigest()) {
+            throw new InvalidRowException(
+                    ErrorCode.KEY_INVALID,
+                    "this is the digest of a long key, and the key itself is in the column long_key");
+        }
+        return checked;
+    }
+
+    private Key keyOf(Serialized key) {
+        if (this == SHORT) {
+            return new SerializedKey(key);
+        }
+        if (key.bytes().length > MAX_SHORT_BYTES) {
+            return LongKey.of(key);
+        }
+        return LongKey.isDigest(key) ? LongKey.ofDigest(key) : new SerializedKey(key);
     }
 
     @Override
@@ -70,7 +94,7 @@ enum SerializedKeys implements KeyType {
 
     @Override
     public Key fromColumn(Object column) {
-        return new SerializedKey(new Serialized((byte[]) column));
+        return keyOf(new Serialized((byte[]) column));
     }
 
     @Override

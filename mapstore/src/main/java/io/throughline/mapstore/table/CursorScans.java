@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a table through a cursor. A cursor fetches a fixed number of rows, whatever their size. So it brings only small values,
- * and large ones are read by their keys, as many at a time as fit.
+ * and large ones are read by their keys, as many at a time as fit. Long keys are read by their digests in the same way.
  */
 record CursorScans(Table table, Queries queries, int pieceBytes) implements Table.Scans {
 
@@ -91,7 +91,8 @@ record CursorScans(Table table, Queries queries, int pieceBytes) implements Tabl
                         piece = nextPiece(cursor, selection)) {
                     found += piece.size();
                     last = piece.get(piece.size() - 1).key();
-                    for (ScannedRow row : selection.withValues() ? withLargeValues(connection, piece) : piece) {
+                    List<ScannedRow> whole = withWholeKeys(connection, piece);
+                    for (ScannedRow row : selection.withValues() ? withLargeValues(connection, whole) : whole) {
                         if (!rows.test(row)) {
                             return new Progress(found, last, true);
                         }
@@ -109,7 +110,7 @@ record CursorScans(Table table, Queries queries, int pieceBytes) implements Tabl
             Key key = Objects.requireNonNull(table.keyType().read(cursor, 1));
             Object column = selection.withValues() ? table.valueType().column().read(cursor, 4) : null;
             piece.add(new ScannedRow(key, cursor.getInt(2), cursor.getInt(3), column));
-            bytes += cursor.getInt(3);
+            bytes += cursor.getInt(3) + (key.isOnlyDigest() ? key.estimatedBytes() : 0);
         }
         return piece;
     }
@@ -134,5 +135,20 @@ record CursorScans(Table table, Queries queries, int pieceBytes) implements Tabl
                     .filter(row -> row.column() != null)
                     .toList();
         }
+    }
+
+    /** This too leaves out a row that has been deleted meanwhile. */
+    private List<ScannedRow> withWholeKeys(Connection connection, List<ScannedRow> piece) throws SQLException {
+        List<Key> digests =
+                piece.stream().map(ScannedRow::key).filter(Key::isOnlyDigest).toList();
+        if (digests.isEmpty()) {
+            return piece;
+        }
+        Map<Key, Key> whole = table.wholeKeys(connection, digests);
+        return piece.stream()
+                .map(row -> new ScannedRow(
+                        whole.getOrDefault(row.key(), row.key()), row.partition(), row.bytes(), row.column()))
+                .filter(row -> !row.key().isOnlyDigest())
+                .toList();
     }
 }

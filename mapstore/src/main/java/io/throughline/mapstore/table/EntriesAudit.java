@@ -28,10 +28,10 @@ final class EntriesAudit implements Table.Audit {
      */
     private static final String SIGNATURE = """
             hashtextextended(concat_ws('/', partition, coalesce(md5(%s), '-'), not_before, coalesce(attempts::text, '-'),
-                extract(epoch FROM written_at), [[coalesce(extract(epoch FROM expires_at)::text, '-'), ]]key), 0)""";
+                extract(epoch FROM written_at), [[coalesce(extract(epoch FROM expires_at)::text, '-'), ]]<[md5(long_key), ]>key), 0)""";
 
     private static final String ROWS = """
-            SELECT key, partition, coalesce(%s, -1), coalesce(md5(%s), ''), coalesce(%s, ''),
+            SELECT {whole_key}, partition, coalesce(%s, -1), coalesce(md5(%s), ''), coalesce(%s, ''),
                    (extract(epoch FROM written_at) * 1000000)::bigint, %s, value IS NOT NULL AND NOT ({live})
             FROM {table}""";
 

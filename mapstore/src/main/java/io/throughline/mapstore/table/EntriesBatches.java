@@ -4,6 +4,7 @@ import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
 import static io.throughline.mapstore.table.SqlTerms.NOW;
 
 import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.row.LongKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -120,7 +121,7 @@ final class EntriesBatches implements Table.Batches {
 
     @Override
     public Sql put(List<RowWrite> rows) {
-        if (rows.size() > 1) {
+        if (rows.size() > 1 || rows.get(0).address().key() instanceof LongKey) {
             return withRows(Sql.of(putMany), rows);
         }
         RowWrite row = rows.get(0);
@@ -179,7 +180,7 @@ final class EntriesBatches implements Table.Batches {
                         rows.stream()
                                 .<@Nullable Object>map(EntriesBatches::column)
                                 .toList());
-        return layout.withTimesOf(sql, rows);
+        return layout.longKeys().reserve(rows, MAY_WRITE).then(layout.withTimesOf(sql, rows));
     }
 
     private static short partition(RowWrite row) {

@@ -87,7 +87,7 @@ final class EntriesDirectWrites implements Table.DirectWrites {
 
     @Override
     public Sql seal(RowAddress row, long deadline, Duration maxClockSkew) {
-        return layout.withKey(Sql.of(seal), row.key())
+        return layout.withKey(layout.longKeys().reserve(row, "true").then(Sql.of(seal)), row.key())
                 .with(row.partition())
                 .with(deadline)
                 .with(maxClockSkew.toMillis());
@@ -108,7 +108,10 @@ final class EntriesDirectWrites implements Table.DirectWrites {
         if (write.kind() == Kind.REPLACE) {
             sql.with(layout.value(), column(write.expected()));
         }
-        return sql.then(layout.withKey(Sql.of(outcome), row.key()).with(write.id()));
+        return layout.longKeys()
+                .reserve(row, SqlTerms.MAY_WRITE)
+                .then(sql)
+                .then(layout.withKey(Sql.of(outcome), row.key()).with(write.id()));
     }
 
     private String statement(Kind kind) {

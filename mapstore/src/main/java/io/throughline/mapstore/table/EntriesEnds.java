@@ -40,7 +40,7 @@ final class EntriesEnds implements Table.Ends {
             WHERE <<row.map = batch.map AND >>row.key = batch.key AND row.value IS NOT NULL AND %s{and_knows_ends}""";
 
     private static final String EXPIRED = """
-            SELECT key, %s<<, map>> FROM {table}
+            SELECT {whole_key}, %s<[ + coalesce(octet_length(long_key), 0)]><<, map>> FROM {table}
             WHERE expires_at <= now() AND value IS NOT NULL AND partition = ANY (?)
             ORDER BY expires_at OFFSET ? LIMIT ?""";
 

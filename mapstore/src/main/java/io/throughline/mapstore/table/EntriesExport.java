@@ -28,7 +28,7 @@ record EntriesExport(EntriesLayout layout) implements Table.Export {
     /** The signature and the flags with which COPY's binary format begins. */
     private static final int COPY_HEADER_BYTES = 15;
 
-    private static final String COPY = "COPY (SELECT key, value[[, CASE WHEN isfinite(expires_at)"
+    private static final String COPY = "COPY (SELECT {whole_key}, value[[, CASE WHEN isfinite(expires_at)"
             + " THEN (extract(epoch FROM expires_at) * 1000)::bigint ELSE 0 END]] FROM {table} WHERE {live}";
 
     private static final int SAMPLE_KEYS = 2_000;
@@ -53,7 +53,10 @@ record EntriesExport(EntriesLayout layout) implements Table.Export {
         try (PreparedStatement statement = query.prepare(connection);
                 ResultSet rows = statement.executeQuery()) {
             while (rows.next()) {
-                keys.add(Objects.requireNonNull(keyType.read(rows, 1)).text());
+                Key key = Objects.requireNonNull(keyType.read(rows, 1));
+                if (!key.isOnlyDigest()) {
+                    keys.add(key.text());
+                }
             }
         }
         return keys;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the table's name as it stands in SQL
  * @param map the map's name if the table holds all maps of a pattern, and otherwise null
  * @param rowsExpire whether the table has the column {@code expires_at}
- * @param plain whether it also has the columns of a {@link Lifetime}
+ * @param plain whether it also has the columns of a {@link Lifetime}, and {@code long_key}
  */
 record EntriesLayout(
         String name,
@@ -66,6 +66,10 @@ record EntriesLayout(
         return keyType.column();
     }
 
+    EntriesLongKeys longKeys() {
+        return new EntriesLongKeys(this);
+    }
+
     ColumnType value() {
         return valueType.column();
     }
@@ -75,7 +79,7 @@ record EntriesLayout(
      * {@code {keys}} with the condition for a list of keys. Text between {@code <<} and {@code >>} is kept only for a shared table, and
      * text between {@code [[} and {@code ]]} only if rows expire. Text between {@code <[} and {@code ]>} is kept only for a
      * plain map. {@code {end_columns}} continues a list of columns with those of {@link #endValues}, and {@code {new_end}} continues the
-     * assignments of an upsert with them.
+     * assignments of an upsert with them. {@code {whole_key}} is the key itself where the column {@code key} has only a digest.
      *
      * <p>{@code {live}} becomes the condition for a row that has an entry, and {@code {row.live}} the same for the alias {@code row}. Put
      * them in parentheses to negate them. A write that may leave an end in its row must append {@code {and_knows_ends}} to its condition.
@@ -84,6 +88,7 @@ record EntriesLayout(
         String expanded = sql.replace("{live}", LIVE.formatted(""))
                 .replace("{row.live}", LIVE.formatted("row."))
                 .replace("{and_knows_ends}", KNOWS_ENDS)
+                .replace("{whole_key}", plain && keyType.isSerialized() ? "coalesce(long_key, key)" : "key")
                 .replace("{end_columns}", END_COLUMNS)
                 .replace("{new_end}", NEW_END);
         expanded = IF_PLAIN.matcher(expanded).replaceAll(plain ? "$1" : "");

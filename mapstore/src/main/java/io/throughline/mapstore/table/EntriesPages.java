@@ -61,7 +61,9 @@ record EntriesPages(EntriesLayout layout) implements Table.Pages, Table.Tombston
                     FROM {table} TABLESAMPLE SYSTEM (?) WHERE {live}
                     WINDOW newer AS (ORDER BY written_at DESC)) AS sample
                 WHERE entries > ? OR bytes > ? ORDER BY written_at DESC LIMIT 1""".formatted(
-                layout.key().estimatedBytes("key"), layout.value().estimatedBytes("value"), ENTRY_OVERHEAD_BYTES);
+                        layout.key().estimatedBytes("key") + "<[ + coalesce(octet_length(long_key), 0)]>",
+                        layout.value().estimatedBytes("value"),
+                        ENTRY_OVERHEAD_BYTES);
         Sql sql = Sql.of(layout.fill(text))
                 .with(100 * share)
                 .with(entries * share)

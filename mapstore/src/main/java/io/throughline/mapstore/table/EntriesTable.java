@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class EntriesTable implements Table {
         this.config = config;
         this.layout = new EntriesLayout(
                 config.table(),
-                KeyType.of(config.keyFormat()),
+                config.isPlain() ? KeyType.withLongKeys(config.keyFormat()) : KeyType.of(config.keyFormat()),
                 ValueType.of(config.valueFormat()),
                 config.sharesTable() ? config.name() : null,
                 config.rowsExpire(),
@@ -84,6 +85,7 @@ public final class EntriesTable implements Table {
             columns.put("ttl_ms", "bigint");
             columns.put("max_idle_ms", "bigint");
             columns.put("ttl_start", "timestamp with time zone");
+            columns.put("long_key", "bytea");
         }
         return columns;
     }
@@ -111,6 +113,11 @@ public final class EntriesTable implements Table {
     @Override
     public Lifetimes lifetimes() {
         return new EntriesLifetimes(layout, config.name());
+    }
+
+    @Override
+    public Map<Key, Key> wholeKeys(Connection connection, List<Key> digests) throws SQLException {
+        return layout.longKeys().read(connection, digests);
     }
 
     @Override

@@ -128,6 +128,11 @@ public interface Table {
     /** Only a table with {@link Trait#ROW_ENDS} may be asked for this. */
     Ends ends();
 
+    /** Returns the whole key for each that {@linkplain Key#isOnlyDigest is only a digest}, unless its row has gone meanwhile. */
+    default Map<Key, Key> wholeKeys(Connection connection, List<Key> digests) throws SQLException {
+        throw new UnsupportedOperationException(name() + " has no long keys");
+    }
+
     Locks locks();
 
     Pages pages();
@@ -311,7 +316,7 @@ public interface Table {
 
         long count(Connection connection) throws SQLException;
 
-        /** Returns the keys that were written at the timestamp {@code since} or later. */
+        /** Returns the keys that were written at the timestamp {@code since} or later. Of long keys it reads only the digests. */
         List<StoredKey> keys(Connection connection, long first, long end, String since) throws SQLException;
 
         /** Estimates the earliest timestamp whose later rows fit into this many entries and bytes of memory. */

@@ -159,4 +159,29 @@ class SerializedTypesTest {
             assertThat(AttemptEnvelope.open(serialized(envelope))).isEqualTo(envelope);
         }
     }
+
+    @Test
+    void a_key_of_any_length_equals_what_its_column_holds_and_no_other_key() throws Exception {
+        KeyType keys = KeyType.withLongKeys(KeyFormat.ANY);
+        for (int round = 0; round < 300; round++) {
+            byte[] payload = new byte[random.nextBoolean() ? random.nextInt(2035, 2045) : random.nextInt(1, 65_537)];
+            random.nextBytes(payload);
+            Serialized given = Serialized.of(-12, payload);
+            payload[random.nextInt(payload.length)]++;
+            Key key = keys.check(given);
+            Key read = keys.fromColumn(key.column());
+
+            assertThat(read)
+                    .isEqualTo(key)
+                    .hasSameHashCodeAs(key)
+                    .isEqualByComparingTo(key)
+                    .isNotEqualTo(keys.check(Serialized.of(-12, payload)));
+            assertThat(read.estimatedBytes()).isEqualTo(given.bytes().length);
+            assertThat(keys.find(key.text()).map(Key::toObject)).contains(given);
+            // A cache's keys keep their columns when its table becomes plain, and nobody can use a digest as a key.
+            assertThat(read.isOnlyDigest())
+                    .isEqualTo(KEYS.find(key.text()).isEmpty())
+                    .isEqualTo(keys.find(read.text()).isEmpty());
+        }
+    }
 }

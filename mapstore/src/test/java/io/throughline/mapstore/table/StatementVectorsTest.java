@@ -213,6 +213,17 @@ class StatementVectorsTest {
         add(statements, "read", table.reads().values(keys));
         add(statements, "read_on_standby", table.reads().valuesOnStandby(keys, "900"));
         add(statements, "locker", table.locks().locker(row.key()));
+        if (map.isPlain() && map.hasSerializedKeys()) {
+            RowAddress ofLongKey =
+                    RowAddress.of(Verb.PUT, table, table.keyType().parse("k".repeat(2037)), 7, "shard-1");
+            DirectWrite put = new DirectWrite(Kind.PUT, ofLongKey, value, null, 42, 0);
+            add(
+                    statements,
+                    "long_key",
+                    table.directWrites()
+                            .seal(ofLongKey, DEADLINE, MAX_SKEW)
+                            .then(table.directWrites().write(put, DEADLINE, 1000, MAX_SKEW)));
+        }
     }
 
     private static Object value(Table table, String text) throws IOException {
