@@ -122,8 +122,11 @@ _NEW_END = (
     "<[, ttl_ms = excluded.ttl_ms, max_idle_ms = excluded.max_idle_ms, ttl_start = excluded.ttl_start]>"
 )
 
-# Without this setting, the table's constraint refuses a write that leaves an expiry time in its row (sql/expiry).
-_KNOWS_EXPIRY = "[[ AND set_config('throughline.entry_ttl', {table_text}, true) IS NOT NULL]]"
+# Without these settings, the table's constraints refuse a write that could leave an old end or lifetime in its row (sql/expiry).
+_KNOWS_EXPIRY = (
+    "[[ AND set_config('throughline.entry_ttl', {table_text}, true) IS NOT NULL]]"
+    "<[ AND set_config('throughline.plain', {table_text}, true) IS NOT NULL]>"
+)
 
 # A millisecond below the deadline, so that the write itself still passes. Locks the row, or makes a tombstone.
 _SEAL = f"""
