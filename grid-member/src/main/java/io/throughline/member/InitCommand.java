@@ -75,6 +75,10 @@ import picocli.CommandLine.Parameters;
             "--password-file, the URL or PGPASSWORD, in this order, or from a prompt.",
             "",
             "Examples:",
+            "For an existing application that embeds its Hazelcast member:",
+            "  grid-member init --drop-in --durability provider --apply \\",
+            "      --postgres 'postgresql://admin@db.example.com/shop?sslmode=require'",
+            "",
             "A managed PostgreSQL, with a member on each of three machines:",
             "  grid-member init --config grid --durability provider --apply \\",
             "      --postgres 'postgresql://admin@db.example.com/shop?sslmode=require' \\",
@@ -116,7 +120,8 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--members",
             paramLabel = "ADDRESS:PORT,...",
-            description = "The addresses or host names on which the members will listen.")
+            description =
+                    "The addresses or host names on which the members will listen. With --drop-in, leave it out if your application embeds its member.")
     private @Nullable String members;
 
     @Option(
@@ -200,9 +205,7 @@ final class InitCommand implements Callable<Integer> {
         if (!hazelcast && !throughline) {
             return;
         }
-        List<HostAndPort> listed = members == null
-                ? Questions.ask("--members", "Every member's address:port, separated by commas", OptionValues::members)
-                : read("--members", members, OptionValues::members);
+        List<HostAndPort> listed = listedMembers();
         if (throughline) {
             GridRoles roles = folder.statedRoles();
             new GridSetup(config, urls).writeConfig(database, chosen, listed.size());
@@ -227,6 +230,16 @@ final class InitCommand implements Callable<Integer> {
                             : yaml);
             tell("wrote " + folder.hazelcastYaml());
         }
+    }
+
+    private List<HostAndPort> listedMembers() {
+        if (members != null) {
+            return read("--members", members, OptionValues::members);
+        }
+        // An application that embeds its member has a join of its own, and expects one instance to serve alone.
+        return dropIn
+                ? OptionValues.members("127.0.0.1:5701")
+                : Questions.ask("--members", "Every member's address:port, separated by commas", OptionValues::members);
     }
 
     /** @param needed whether to ask if the command line names no shard */
@@ -387,6 +400,21 @@ final class InitCommand implements Callable<Integer> {
     private int ready(GridConfig grid, List<String> addresses) {
         tell("The durability is " + grid.durability().key() + ": a write is acknowledged when "
                 + grid.durability().promise() + ".");
+        if (dropIn && members == null && grid.members() == 1) {
+            tell("The servers are ready. Give each instance of your application a copy of " + config
+                    + ", and make one change:");
+            tell(
+                    "  Java:         call Throughline.newHazelcastInstance in place of Hazelcast's, with THROUGHLINE_CONFIG="
+                            + config);
+            tell("  Spring Boot:  set throughline.mode=member and throughline.file=" + grid.file());
+            tell(
+                    "docs/guides/embedded.md names the dependency. For members that run by themselves, add --members and --overwrite.");
+            return 0;
+        }
+        if (grid.members() == 2) {
+            tell(
+                    "With members: 2, neither member serves while the other is away. Use three, or see docs/guides/embedded.md#how-many-instances.");
+        }
         tell("The servers are ready. Copy " + config + " to every member's machine, and start there:");
         Map<String, Integer> onHost = new HashMap<>();
         for (int number = 1; number <= addresses.size(); number++) {

@@ -6,12 +6,14 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.mapstore.admin.ShardQueries;
+import io.throughline.mapstore.cluster.FallbackLog;
 import io.throughline.mapstore.cluster.JoinRefusal;
 import io.throughline.mapstore.cluster.NamedMembers;
 import io.throughline.mapstore.cluster.OtherGrids;
 import io.throughline.mapstore.cluster.Termination;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.hazelcast.PatchedNode;
 import io.throughline.mapstore.internal.ShardReport;
@@ -51,11 +53,17 @@ import org.slf4j.LoggerFactory;
  * IMap<String, String> kv = member.getMap("kv");
  * }</pre>
  *
+ * <p>An application that was written for stock Hazelcast calls {@link #newHazelcastInstance(Config)} instead.
+ *
  * <p>Thread-safe. This object closes when its member shuts down. Call {@link #close} only if it never joined.
  */
 public final class Throughline implements AutoCloseable {
 
     static final String USER_CONTEXT_KEY = Throughline.class.getName();
+
+    static {
+        FallbackLog.installIfNeeded();
+    }
 
     private static final Logger log = LoggerFactory.getLogger(Throughline.class);
 
@@ -85,6 +93,37 @@ public final class Throughline implements AutoCloseable {
         this.queries = new ShardQueries(tableWatch.tables(), pools, connections);
     }
 
+    /**
+     * Takes the place of {@code Hazelcast.newHazelcastInstance}: it calls {@link #open(Path)} and {@link #embed}, and throws what they throw.
+     * throughline.yaml or its folder is named by the Hazelcast or system property {@code throughline.config}, or else by the variable
+     * {@code THROUGHLINE_CONFIG}. The default is the folder {@code config}.
+     *
+     * @param hazelcast null stands for the file that Hazelcast finds by itself
+     */
+    public static HazelcastInstance newHazelcastInstance(@Nullable Config hazelcast) {
+        Config given = hazelcast == null ? Config.load() : hazelcast;
+        return open(EmbeddedStart.findSettings(given)).embed(given);
+    }
+
+    /** As {@link #newHazelcastInstance(Config)}, with the hazelcast.xml or hazelcast.yaml that Hazelcast finds by itself. */
+    public static HazelcastInstance newHazelcastInstance() {
+        return newHazelcastInstance(null);
+    }
+
+    /**
+     * Returns the running member with the configuration's instance name, or starts it as {@link #newHazelcastInstance(Config)} does.
+     *
+     * @throws StartRefusedException if that member was started without Throughline
+     */
+    public static HazelcastInstance getOrCreateHazelcastInstance(@Nullable Config hazelcast) {
+        return EmbeddedStart.getOrCreate(hazelcast == null ? Config.load() : hazelcast);
+    }
+
+    /** As {@link #getOrCreateHazelcastInstance(Config)}, with the file that Hazelcast finds by itself. */
+    public static HazelcastInstance getOrCreateHazelcastInstance() {
+        return getOrCreateHazelcastInstance(null);
+    }
+
     /** As {@link #open(Path, MeterRegistry)}, with Micrometer's global registry. */
     public static Throughline open(Path throughlineYaml) {
         return open(throughlineYaml, Metrics.globalRegistry);
@@ -100,10 +139,25 @@ public final class Throughline implements AutoCloseable {
         HazelcastBuild.check();
         GridConfig config = new GridConfigReader().read(throughlineYaml);
         if (config.migration() != null) {
-            SchemaMigration.migrate(config);
+            migrateAtStart(config);
         }
         CheckedGrid grid = SchemaCheck.verify(config);
         return new Throughline(TableWatch.open(config), grid, meters);
+    }
+
+    /** The Spring Boot starter comes without Flyway, and init has already made a drop-in grid's tables. */
+    private static void migrateAtStart(GridConfig config) {
+        boolean flyway = Throughline.class
+                        .getClassLoader()
+                        .getResource("org/flywaydb/database/postgresql/PostgreSQLDatabaseType.class")
+                != null;
+        if (flyway || config.tables().stream().noneMatch(GridMapConfig::isPlain)) {
+            SchemaMigration.migrate(config);
+        } else {
+            log.info(
+                    "This member only checks the tables, because flyway-database-postgresql is not on its class path. Run 'grid-member"
+                            + " migrate' when you upgrade Throughline or declare a map.");
+        }
     }
 
     /**
@@ -152,6 +206,11 @@ public final class Throughline implements AutoCloseable {
             HazelcastSettings.check(hazelcast, config);
             NamedMembers.install(hazelcast.getNetworkConfig());
             hazelcast.getUserContext().put(USER_CONTEXT_KEY, this);
+            // A listener that an earlier member left in this Config would be handed the new member, and close it with
+            // the earlier one.
+            hazelcast
+                    .getListenerConfigs()
+                    .removeIf(listener -> listener.getImplementation() instanceof ThroughlineListener);
             hazelcast.addListenerConfig(new ListenerConfig(new ThroughlineListener()));
             HazelcastInstance member = joinRefusal.explain(() -> PatchedNode.start(hazelcast, config.switchedOff()));
             OtherGrids.leaveIfFound(member, attached(), config.file());
@@ -164,6 +223,26 @@ public final class Throughline implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /**
+     * As {@link #join}, for a configuration that was written for stock Hazelcast. It also sets and logs the properties that a grid needs,
+     * and waits up to {@code connections.start-timeout} for a majority of the members.
+     */
+    public HazelcastInstance embed(Config hazelcast) {
+        HazelcastInstance member;
+        // The Config carries this object to its member, so members that share one start in turn.
+        synchronized (hazelcast) {
+            try {
+                EmbeddedStart.fit(hazelcast, config);
+            } catch (RuntimeException e) {
+                close();
+                throw e;
+            }
+            member = join(hazelcast);
+        }
+        EmbeddedStart.awaitMajority(this);
+        return member;
     }
 
     /**

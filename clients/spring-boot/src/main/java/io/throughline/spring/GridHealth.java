@@ -47,7 +47,7 @@ final class GridHealth {
             return Report.of(true, 0, "no member answers; the resilient map goes on at the shards");
         }
         int members = hazelcast.getCluster().getMembers().size();
-        Throughline throughline = member.getIfAvailable();
+        Throughline throughline = Throughline.of(hazelcast).orElseGet(member::getIfAvailable);
         if (throughline != null && !throughline.hearsMajority()) {
             return Report.of(
                     false, members, "this member cannot reach a majority of the members, so it refuses to serve");

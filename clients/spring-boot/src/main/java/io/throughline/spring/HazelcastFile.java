@@ -43,7 +43,7 @@ final class HazelcastFile {
     }
 
     /** Hazelcast says "invalid" and leaves line and key to the cause. */
-    private static String messages(Throwable failure) {
+    static String messages(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .map(Throwable::getMessage)
                 .filter(Objects::nonNull)

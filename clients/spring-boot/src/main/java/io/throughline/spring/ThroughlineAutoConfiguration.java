@@ -3,6 +3,7 @@ package io.throughline.spring;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -57,21 +58,40 @@ public class ThroughlineAutoConfiguration {
             ThroughlineProperties properties,
             ObjectProvider<Throughline> throughline,
             ObjectProvider<Config> memberSettings,
-            ObjectProvider<ClientConfig> clientSettings) {
+            ObjectProvider<ClientConfig> clientSettings,
+            ApplicationContext application) {
         HazelcastVersion.check();
         Path file = properties.hazelcastSettings();
+        boolean dropIn = properties.namesDropInGrid();
+        BootSettings boot = new BootSettings(application, properties);
         return switch (properties.mode()) {
             case MEMBER -> {
                 Throughline grid = throughline.getObject();
                 properties.nearCache().forEach(grid::nearCache);
-                yield grid.join(memberSettings.getIfAvailable(() -> HazelcastFile.ofMember(file)));
+                yield dropIn
+                        ? getOrEmbed(grid, memberSettings.getIfAvailable(boot::ofMember))
+                        : grid.join(memberSettings.getIfAvailable(() -> HazelcastFile.ofMember(file)));
             }
             case CLIENT -> {
-                ClientConfig settings = clientSettings.getIfAvailable(() -> HazelcastFile.ofClient(file));
+                ClientConfig settings =
+                        clientSettings.getIfAvailable(() -> dropIn ? boot.ofClient() : HazelcastFile.ofClient(file));
                 properties.nearCache().forEach(map -> NearCaches.enable(settings, map));
                 yield HazelcastClient.newHazelcastClient(settings);
             }
         };
+    }
+
+    /** As in Spring Boot, application contexts share a member that has a name. */
+    private static HazelcastInstance getOrEmbed(Throughline grid, Config settings) {
+        String name = settings.getInstanceName();
+        HazelcastInstance running = name == null ? null : Hazelcast.getHazelcastInstanceByName(name);
+        return running == null ? grid.embed(settings) : running;
+    }
+
+    @Bean
+    UnstoredMembers throughlineUnstoredMembers(
+            ObjectProvider<HazelcastInstance> beans, ThroughlineProperties properties) {
+        return new UnstoredMembers(beans, properties);
     }
 
     /** Made where it is asked for: who uses Hazelcast's maps alone needs no connections to the shards. */

@@ -1,5 +1,8 @@
 package io.throughline.spring;
 
+import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.GridMapConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param mode Whether the application is a client of the grid, or one of its members.
  * @param file Path of throughline.yaml: where the shards are, and which maps there are.
  * @param hazelcastFile Path of Hazelcast's settings. By default hazelcast-client.yaml, or hazelcast.yaml of a member, beside
- *     throughline.yaml.
+ *     throughline.yaml. On a drop-in grid, the file that Spring Boot would use comes before that default.
  * @param cache What Spring's cache annotations use.
  * @param nearCache Maps whose gets a Near Cache in this application answers. The writes of others are then seen a little later. A client
  *     may use * as a wildcard.
@@ -46,6 +49,16 @@ public record ThroughlineProperties(
             @DefaultValue List<String> maps,
             @DefaultValue Map<String, Duration> timeToLive,
             @DefaultValue("0") Duration defaultTimeToLive) {}
+
+    /** Whether the grid has plain maps. A client may run without a usable throughline.yaml, and a member reports its faults elsewhere. */
+    boolean namesDropInGrid() {
+        try {
+            return new GridConfigReader()
+                    .readWithoutMigration(file).tables().stream().anyMatch(GridMapConfig::isPlain);
+        } catch (GridConfigException e) {
+            return false;
+        }
+    }
 
     /** The one that was named, or the one beside throughline.yaml. */
     Path hazelcastSettings() {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaseSettings {
 
     private static final int TOLERANCE_MILLIS = 4_000;
-    private static final int HEARTBEAT_SECONDS = 1;
+    static final int HEARTBEAT_SECONDS = 1;
     private static final int SILENT_SECONDS = 11;
 
     /**
@@ -51,7 +51,7 @@ final class LeaseSettings {
 
     private LeaseSettings() {}
 
-    static void complete(Config hazelcast, GridConfig grid) {
+    static void completeProperties(Config hazelcast) {
         HazelcastSettings.setUnlessSet(
                 hazelcast, ClusterProperty.HEARTBEAT_INTERVAL_SECONDS.getName(), HEARTBEAT_SECONDS);
         HazelcastSettings.setUnlessSet(hazelcast, ClusterProperty.MAX_NO_HEARTBEAT_SECONDS.getName(), SILENT_SECONDS);
@@ -65,9 +65,16 @@ final class LeaseSettings {
                 hazelcast, ClusterProperty.MERGE_NEXT_RUN_DELAY_SECONDS.getName(), MERGE_SECONDS);
         HazelcastSettings.setUnlessSet(
                 hazelcast, ClusterProperty.DISABLE_STALE_READ_ON_PARTITION_MIGRATION.getName(), true);
+    }
+
+    static void complete(Config hazelcast, GridConfig grid) {
+        completeProperties(hazelcast);
         // Hazelcast has no protection of one member, nor does one need any.
         boolean protect = grid.majority() > 1;
-        if (protect && !hazelcast.getSplitBrainProtectionConfigs().containsKey(Membership.MAJORITY)) {
+        // The function remembers heartbeats, so a further member with the same Config needs its own.
+        if (protect
+                && (!hazelcast.getSplitBrainProtectionConfigs().containsKey(Membership.MAJORITY)
+                        || majorityOf(hazelcast) instanceof RecentlyHeard)) {
             hazelcast.addSplitBrainProtectionConfig(majority(grid, new HazelcastProperties(hazelcast)));
         }
     }

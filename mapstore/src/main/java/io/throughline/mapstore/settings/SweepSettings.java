@@ -19,6 +19,12 @@ final class SweepSettings {
 
     private SweepSettings() {}
 
+    static void complete(Config hazelcast, GridConfig grid) {
+        HazelcastSettings.setUnlessSet(hazelcast, PERIOD.getName(), 1);
+        HazelcastSettings.setUnlessSet(hazelcast, PERCENTAGE.getName(), 100);
+        HazelcastSettings.setUnlessSet(hazelcast, PARTITIONS.getName(), grid.partitions());
+    }
+
     static List<String> judge(Config hazelcast, GridConfig grid) {
         HazelcastProperties properties = new HazelcastProperties(hazelcast);
         long ttl = HazelcastSettings.longestTtl(hazelcast, grid).toSeconds();
