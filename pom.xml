@@ -23,6 +23,7 @@
     <!-- The proof -->
     <module>torture</module>
     <module>conformance</module>
+    <module>conformance/libraries</module>
     <module>bench</module>
     <module>bench/ignite</module>
     <module>bench/infinispan</module>

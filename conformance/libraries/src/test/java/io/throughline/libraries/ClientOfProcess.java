@@ -1,0 +1,82 @@
+package io.throughline.libraries;
+
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.web.WebFilter;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.grid.hazelcast.Bucket4jHazelcast;
+import io.throughline.localmembers.MemberProcess;
+import io.throughline.localpostgres.internal.PortClaims;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.session.MapSession;
+import org.springframework.session.hazelcast.HazelcastIndexedSessionRepository;
+
+/** A client of grid-member.jar. The member has only the jars and the packages that docs/guides/libraries.md asks for. */
+final class ClientOfProcess implements Deployment {
+
+    private static final List<Class<?>> ONE_CLASS_OF_EACH_JAR = List.of(
+            MapSession.class,
+            HazelcastIndexedSessionRepository.class,
+            Bucket.class,
+            Bucket4jHazelcast.class,
+            WebFilter.class);
+
+    private final Site site;
+    private final int port = PortClaims.untilExit(1).get(0);
+    private @Nullable MemberProcess member;
+    private @Nullable HazelcastInstance client;
+
+    ClientOfProcess(Site site) throws IOException, InterruptedException, URISyntaxException {
+        this.site = site;
+        Files.writeString(
+                DropInFolder.init(site, port),
+                "allowed-packages: [org.springframework.session, io.github.bucket4j]\n",
+                StandardOpenOption.APPEND);
+        Files.writeString(
+                site.folder().resolve("hazelcast.yaml"),
+                "  import: ['" + MAP_SETTINGS + "']\n",
+                StandardOpenOption.APPEND);
+        Path memberJars = Files.createDirectory(site.folder().resolve("member-jars"));
+        for (Class<?> type : ONE_CLASS_OF_EACH_JAR) {
+            Path jar = Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            Files.copy(jar, memberJars.resolve(jar.getFileName()));
+        }
+    }
+
+    @Override
+    public HazelcastInstance start() {
+        member = MemberProcess.builder(site.folder())
+                .home(Path.of("target", "member"))
+                .classPath(List.of(DropInFolder.MEMBER_JAR))
+                .port(port)
+                .jvmOption("-XX:TieredStopAtLevel=1")
+                .start();
+        member.awaitReady(Duration.ofMinutes(2));
+        ClientConfig config = new ClientConfig().setClusterName("throughline");
+        config.getNetworkConfig()
+                .addAddress(member.address())
+                .getAutoDetectionConfig()
+                .setEnabled(false);
+        client = HazelcastClient.newHazelcastClient(config);
+        return client;
+    }
+
+    @Override
+    public void stop() {
+        if (client != null) {
+            client.shutdown();
+        }
+        if (member != null) {
+            member.kill();
+        }
+    }
+}

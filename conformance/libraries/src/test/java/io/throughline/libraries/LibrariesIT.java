@@ -1,0 +1,144 @@
+package io.throughline.libraries;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.throughline.libraries.Application.LibraryFactory;
+import io.throughline.localpostgres.handmade.HandMadeServer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Three applications use the same libraries: one as a grid's client, one with embedded members of a grid, and one with stock members.
+ * They share one idle wait and one restart, so the tests of this class run in order.
+ */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LibrariesIT {
+
+    /** This is longer than a copy stays in memory, and than the short times to live that the libraries set. */
+    private static final Duration IDLE = Duration.ofSeconds(8);
+
+    private final List<Application> applications = new ArrayList<>();
+    private final List<Use> uses = new ArrayList<>();
+    private HandMadeServer server;
+
+    record Use(String name, LibraryFactory factory, Application application, boolean stored) {
+
+        Library library() throws Exception {
+            return application.library(factory);
+        }
+
+        @Override
+        public String toString() {
+            return name + ", " + application;
+        }
+    }
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws Exception {
+        // Hibernate's add-on has its own call home, which no member's configuration reaches.
+        System.setProperty("hazelcast.phone.home.enabled", "false");
+        server = HandMadeServer.start("max_connections = 200");
+        add(Site.create("stock", folder, server), EmbeddedMembers.stock(), false);
+        Site embedded = Site.create("embedded", folder, server);
+        add(embedded, EmbeddedMembers.ofGrid(embedded), true);
+        Site client = Site.create("client", folder, server);
+        add(client, new ClientOfProcess(client), true);
+    }
+
+    private void add(Site site, Deployment deployment, boolean stored) {
+        Application application = new Application(site, deployment);
+        applications.add(application);
+        uses.add(new Use("Hibernate", HibernateCache::new, application, stored));
+        uses.add(new Use("Spring's cache", (hazelcast, unused) -> new SpringCache(hazelcast), application, stored));
+        uses.add(new Use("Spring Session", (hazelcast, unused) -> SpringSessions.open(hazelcast), application, stored));
+        uses.add(new Use("Bucket4j", (hazelcast, unused) -> new RateLimits(hazelcast), application, stored));
+        uses.add(new Use("hazelcast-wm", WebSessions::new, application, stored));
+        uses.add(new Use("JCache", (hazelcast, unused) -> new JCaches(hazelcast), application, stored));
+        uses.add(new Use("ShedLock", (hazelcast, unused) -> new JobLocks(hazelcast), application, stored));
+        uses.add(new Use("MyBatis", MyBatisCache::new, application, stored));
+        if (deployment instanceof EmbeddedMembers) {
+            uses.add(new Use("Vert.x", (hazelcast, unused) -> new VertxCluster(hazelcast), application, stored));
+        }
+    }
+
+    List<Use> uses() {
+        return uses;
+    }
+
+    List<Use> usesAfterIdleSeconds() throws InterruptedException {
+        Thread.sleep(IDLE.toMillis());
+        return uses;
+    }
+
+    @Test
+    @Order(1)
+    void the_clusters_start() {
+        startApplications();
+    }
+
+    @ParameterizedTest
+    @MethodSource("uses")
+    @Order(2)
+    void a_library_works(Use use) {
+        assertThatCode(() -> use.library().firstUse()).as("%s", use).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @MethodSource("usesAfterIdleSeconds")
+    @Order(3)
+    void a_library_works_after_idle_seconds(Use use) {
+        assertThatCode(() -> use.library().afterIdleSeconds()).as("%s", use).doesNotThrowAnyException();
+    }
+
+    @Test
+    @Order(4)
+    void the_clusters_and_the_database_restart() {
+        stopApplications();
+        server.stop();
+        server.startAgain();
+        startApplications();
+    }
+
+    @ParameterizedTest
+    @MethodSource("uses")
+    @Order(5)
+    void a_library_works_after_a_restart(Use use) {
+        assertThatCode(() -> use.library().afterRestart(use.stored()))
+                .as("%s", use)
+                .doesNotThrowAnyException();
+    }
+
+    @AfterAll
+    void stop() {
+        try {
+            stopApplications();
+        } finally {
+            server.close();
+        }
+    }
+
+    private void startApplications() {
+        Assertions.assertAll(applications.stream().<Executable>map(application -> application::start));
+    }
+
+    private void stopApplications() {
+        Assertions.assertAll(applications.stream().<Executable>map(application -> application::stop));
+    }
+}
