@@ -53,6 +53,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
+          <!-- With -Dtest, this execution would run the test a second time. -->
+          <execution><id>default-test</id><phase>none</phase></execution>
           <execution>
             <id>packaged</id>
             <phase>integration-test</phase>

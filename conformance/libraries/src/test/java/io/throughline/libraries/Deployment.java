@@ -12,6 +12,6 @@ interface Deployment {
     /** Starts the cluster, and returns the application's client or member. */
     HazelcastInstance start() throws IOException;
 
-    /** Stops every member and client that is running. */
+    /** Ends the client, and the members without a handover. */
     void stop();
 }

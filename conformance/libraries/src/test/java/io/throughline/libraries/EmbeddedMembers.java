@@ -67,7 +67,7 @@ final class EmbeddedMembers implements Deployment {
 
     @Override
     public void stop() {
-        members.forEach(HazelcastInstance::shutdown);
+        members.forEach(member -> member.getLifecycleService().terminate());
         members.clear();
     }
 }
