@@ -1,18 +1,17 @@
 package io.throughline.cli.audit;
 
 import io.throughline.cli.shards.StoredSchemas;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rows of a map of {@code any} that no client can read, because they are damaged or their Compact schema is missing. All
@@ -74,7 +73,7 @@ final class ValuesPass {
         }
 
         @Override
-        public void entry(Key key, Object value, @Nullable Instant expiresAt) throws SQLException {
+        public void entry(Key key, Object value, EntryEnd end) throws SQLException {
             // Every row of the query was committed before it began, and its schema before that, so one refresh is
             // enough.
             if (!refreshed && !schemas.missingFor(key.toObject(), value).isEmpty()) {

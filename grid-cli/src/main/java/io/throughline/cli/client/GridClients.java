@@ -24,6 +24,7 @@ public final class GridClients {
         config.setClusterName(CLUSTER);
         config.getNetworkConfig().setAddresses(members).setConnectionTimeout(2_000);
         config.getConnectionStrategyConfig().getConnectionRetryConfig().setClusterConnectTimeoutMillis(CONNECT_MILLIS);
+        config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
         config.getMetricsConfig().setEnabled(false);
         // As in config/hazelcast-client.yaml: a member that has just joined can't acknowledge to a client that it isn't
         // connected to yet.

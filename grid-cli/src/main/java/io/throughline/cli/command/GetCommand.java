@@ -9,7 +9,6 @@ import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.OneOperation;
 import io.throughline.cli.shards.RowLookup;
 import io.throughline.cli.terminal.Screen;
-import io.throughline.mapstore.table.RowSummary;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import java.io.IOException;
@@ -31,7 +30,8 @@ import picocli.CommandLine.Spec;
             "Prints the value of a key.",
             "The exit code is 1 if the key does not exist. A binary value is printed as Base64, unless"
                     + " you write it to a file with --out.",
-            "If the entry expires, the time is printed on standard error.",
+            "If the entry expires, the time is printed on standard error. Like every read, this command renews a max-idle"
+                    + " time, which 'where' does not.",
             KeyHint.HELP,
             "In a map with value-format: any, numbers are printed in the same way. A Compact object is printed as JSON. Of any other"
                     + " object, the command prints the kind and the size, because it never runs a deserializer."
@@ -79,7 +79,7 @@ final class GetCommand implements Callable<Integer> {
         if (value != null && out != null) {
             write(out, value.fileContent());
         }
-        String expiresAt = value != null && table.has(Trait.ROW_ENDS) ? expiresAt(running, table, screen) : null;
+        ShownEnd end = value != null && table.has(Trait.ROW_ENDS) ? end(running, table, screen) : ShownEnd.NONE;
         if (json.wanted()) {
             json.print(new ObjectMapper()
                     .createObjectNode()
@@ -87,7 +87,8 @@ final class GetCommand implements Callable<Integer> {
                     .put("key", key)
                     .put("present", value != null)
                     .put("value", value == null ? null : value.printed())
-                    .put("expiresAt", expiresAt)
+                    .put("expiresAt", end.expiresAt())
+                    .put("maxIdleMillis", end.maxIdleMillis())
                     .put("description", value == null || value.text().equals(value.printed()) ? null : value.text()));
         } else if (value == null) {
             screen.sayRaw("grid: " + map + " has no key '" + key + "'");
@@ -98,23 +99,22 @@ final class GetCommand implements Callable<Integer> {
                 screen.sayRaw(value.remark());
             }
         }
-        if (expiresAt != null && !json.wanted()) {
-            screen.sayRaw("expires " + expiresAt);
+        if (!end.text().isEmpty() && !json.wanted()) {
+            screen.sayRaw(end.text());
         }
         return (value == null ? ExitCode.NO : ExitCode.DONE).status();
     }
 
-    /** Asks the shard, because a member's entry tells only when it leaves memory. Returns null for a permanent entry. */
-    private @Nullable String expiresAt(RunningGrid running, Table table, Screen screen) {
+    /** Asks the shard, because a member's entry tells only when it leaves memory. */
+    private ShownEnd end(RunningGrid running, Table table, Screen screen) {
         try {
             return new RowLookup(running.config(), table)
                     .onPrimary(running.key(map, key))
-                    .map(RowSummary::expiresAt)
-                    .map(WhereCommand.TIME::format)
-                    .orElse(null);
+                    .map(ShownEnd::of)
+                    .orElse(ShownEnd.NONE);
         } catch (SQLException | CommandFailed e) {
             screen.sayRaw("warning: the entry's expiry time can't be read from its shard: " + e.getMessage());
-            return "unknown";
+            return ShownEnd.UNKNOWN;
         }
     }
 

@@ -38,17 +38,20 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(
         name = "import",
+        customSynopsis = {"grid import [OPTIONS] MAP FILE", "       grid import [OPTIONS] --from-hazelcast=HOST:PORT"},
         description = {
-            "Writes the entries of a file into a map.",
+            "Writes the entries of a file into a map, or copies the maps of a Hazelcast cluster.",
             "An NDJSON file has one {\"key\":\"a\",\"value\":...} on each line. A CSV file has a header with"
                     + " the columns key and value, and its separator is a comma, semicolon, | or tab. Binary values"
                     + " are Base64. The file may be compressed with gzip. If a key occurs several times, its last"
@@ -57,11 +60,15 @@ import picocli.CommandLine.Spec;
                     + " \\copy writes it. For a JSON map, name the keys' column with --key-column, and each row"
                     + " becomes a document. An empty cell without quotes is null.",
             "An entry's expiry time is in the field expiresAt or the column expires_at, and needs a map with"
-                    + " entry-ttl: row. Entries whose time has passed are left out and counted.",
+                    + " entry-ttl: row. Entries whose time has passed are left out and counted. An entry without times is"
+                    + " permanent, also in a plain map that has a time to live.",
             "An export of a map with the format any says which type each key and value has. To import another file into such a map,"
                     + " name its types with --key-format and --value-format.",
             "To resume an interrupted import, run the same command again. It keeps a checkpoint file next"
-                    + " to the input."
+                    + " to the input.",
+            "With --from-hazelcast, the command copies the maps of a running cluster with their times to live, and"
+                    + " then compares both sides. It needs none of your classes, and does not change the source. It only"
+                    + " adds keys unless you say otherwise, and can be run again. The exit code is 1 if the sides differ."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -74,7 +81,10 @@ import picocli.CommandLine.Spec;
             "  psql -c 'COPY t TO STDOUT (HEADER)' | ./grid import kv - --format csv --escapes",
             "  ./grid import kv big.ndjson.gz --skip-bad",
             "  ./grid import codes codes.csv --expiry-column until --time-zone UTC",
-            "  ./grid import things documents.ndjson --key-format text --value-format json"
+            "  ./grid import things documents.ndjson --key-format text --value-format json",
+            "  ./grid import --from-hazelcast 127.0.0.1:5801 --dry-run",
+            "  ./grid import --from-hazelcast 127.0.0.1:5801 --cluster-name shop --map 'orders-*'",
+            "  ./grid import --from-hazelcast 127.0.0.1:5801 --overwrite --delete"
         })
 final class ImportCommand implements Callable<Integer> {
 
@@ -84,10 +94,18 @@ final class ImportCommand implements Callable<Integer> {
     @Mixin
     private JsonOption json = new JsonOption();
 
-    @Parameters(index = "0", paramLabel = "MAP", description = "The name of the map, such as kv, documents or blobs.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "MAP",
+            description = "The name of the map, such as kv, documents or blobs.")
     private String map = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file to read, or '-' for standard input.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to read, or '-' for standard input.")
     private Path file = Path.of("-");
 
     @Option(
@@ -193,16 +211,31 @@ final class ImportCommand implements Callable<Integer> {
             description = "How long to retry an entry after a temporary failure. Default: ${DEFAULT-VALUE}")
     private TimeSpan retryFor = TimeSpan.parse("60s");
 
+    @ArgGroup(exclusive = false, heading = "%nFrom a Hazelcast cluster:%n")
+    private @Nullable FromHazelcastOptions cluster;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {
-        Screen screen = Screen.of(spec.commandLine());
-        FileFormat wanted = Transfers.format(format, file, spec);
         if (inFlight < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--in-flight must be 1 or more.");
         }
+        if (cluster != null) {
+            return cluster.run(
+                            spec.commandLine(), grid, json, cluster.with(ignoreExpiry, inFlight, retryFor.duration()))
+                    .status();
+        }
+        if (!spec.commandLine().getParseResult().hasMatchedPositional(1)) {
+            throw new ParameterException(spec.commandLine(), "Give MAP and FILE, or --from-hazelcast HOST:PORT.");
+        }
+        return importFile();
+    }
+
+    private int importFile() {
+        Screen screen = Screen.of(spec.commandLine());
+        FileFormat wanted = Transfers.format(format, file, spec);
         if (expiryColumn != null && (ignoreExpiry || wanted == FileFormat.NDJSON)) {
             throw new CommandFailed(ExitCode.USAGE, "--expiry-column needs a CSV file, and excludes --ignore-expiry.");
         }
@@ -226,7 +259,7 @@ final class ImportCommand implements Callable<Integer> {
             ImportJob job = new ImportJob(
                     new ImportFile(file, wanted, encoding, decoder, csv, limit),
                     client,
-                    map,
+                    target,
                     new ImportJob.Options(inFlight, skipBad, restart, retryFor.duration()),
                     screen::sayRaw,
                     ProgressLine.onStandardError());
@@ -282,7 +315,9 @@ final class ImportCommand implements Callable<Integer> {
         }
         if (table.has(Trait.ROW_ENDS)) {
             return ExpiryDecoder.storing(
-                    timeZone, ShardExpiry.checkOnAnyShard(running.config(), table, screen::sayRaw));
+                    timeZone,
+                    ShardExpiry.checkOnAnyShard(running.config(), table, screen::sayRaw),
+                    table.has(Trait.PLAIN));
         }
         return wanted == FileFormat.NDJSON || expiryColumn != null
                 ? ExpiryDecoder.REFUSING

@@ -15,6 +15,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.ValueType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,8 +91,17 @@ final class PutCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = SizeCommand.TimeSpanConverter.class,
             description = "The entry's time to live, such as 30s, 10m, 12h or 7d. The map needs entry-ttl: row."
-                    + " Default: the entry is permanent.")
+                    + " Default: the entry is permanent. In a map with semantics: plain, the default is the map's"
+                    + " time to live, and 0 means none.")
     private @Nullable TimeSpan ttl;
+
+    @Option(
+            names = "--max-idle",
+            paramLabel = "TIME",
+            converter = SizeCommand.TimeSpanConverter.class,
+            description = "End the entry when nobody has read it for this long, or never for 0. The map needs"
+                    + " semantics: plain. Default: the map's max-idle time.")
+    private @Nullable TimeSpan maxIdle;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -103,10 +113,19 @@ final class PutCommand implements Callable<Integer> {
         }
         RunningGrid running = grid.running();
         Duration timeToLive = timeToLive(running);
+        Duration idle = maxIdle(running);
         Object value = Serialization.forHazelcast(value(running.table(map).valueType()));
         long begun = System.nanoTime();
         OneOperation.write(running, map, "put", key, (entries, parsed) -> {
-            if (timeToLive == null) {
+            if (idle != null) {
+                entries.set(
+                        parsed,
+                        value,
+                        timeToLive == null ? EntryEnd.OF_THE_MAP : timeToLive.toMillis(),
+                        TimeUnit.MILLISECONDS,
+                        idle.toMillis(),
+                        TimeUnit.MILLISECONDS);
+            } else if (timeToLive == null) {
                 entries.set(parsed, value);
             } else {
                 entries.set(parsed, value, timeToLive.toMillis(), TimeUnit.MILLISECONDS);
@@ -121,6 +140,7 @@ final class PutCommand implements Callable<Integer> {
                     .put("key", key)
                     .put("outcome", "written")
                     .put("ttlMillis", timeToLive == null ? null : timeToLive.toMillis())
+                    .put("maxIdleMillis", idle == null ? null : idle.toMillis())
                     .put("millis", Math.round(millis)));
         } else {
             Screen.of(spec.commandLine()).print("written");
@@ -132,7 +152,7 @@ final class PutCommand implements Callable<Integer> {
         if (ttl == null) {
             return null;
         }
-        if (ttl.duration().isZero()) {
+        if (ttl.duration().isZero() && !running.map(map).isPlain()) {
             throw new CommandFailed(ExitCode.USAGE, "--ttl must be more than 0. Leave it out for a permanent entry.");
         }
         GridMapConfig target = running.map(map);
@@ -144,6 +164,16 @@ final class PutCommand implements Callable<Integer> {
         }
         ShardExpiry.checkOnAnyShard(running.config(), running.table(map), Screen.of(spec.commandLine())::sayRaw);
         return ttl.duration();
+    }
+
+    private @Nullable Duration maxIdle(RunningGrid running) {
+        if (maxIdle != null && !running.map(map).isPlain()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "Nothing was stored, because map '" + map + "' takes no max-idle time. Give it semantics: plain in"
+                            + " throughline.yaml, or leave out --max-idle.");
+        }
+        return maxIdle == null ? null : maxIdle.duration();
     }
 
     private Object value(ValueType ofMap) {

@@ -135,8 +135,8 @@ final class WhereCommand implements Callable<Integer> {
         RowSummary row = copy.row();
         String role = copy.role().name().toLowerCase(Locale.ROOT);
         String value = row.removed() ? "removed (tombstone)" : row.bytes() + " bytes: " + row.value();
-        String expiry =
-                row.expiresAt() == null ? "" : (row.expired() ? "expired " : "expires ") + text(row.expiresAt()) + ", ";
+        String end = ShownEnd.of(row).text();
+        String expiry = end.isEmpty() ? "" : end + ", ";
         return role + freshness + (row.writtenAt() == null ? "" : ", written " + text(row.writtenAt())) + ", " + expiry
                 + value;
     }
@@ -170,6 +170,7 @@ final class WhereCommand implements Callable<Integer> {
                                     row.partition() == ScannedRow.NO_PARTITION ? place.partition() : row.partition())
                             .put("writtenAt", text(row.writtenAt()))
                             .put("expiresAt", text(row.expiresAt()))
+                            .put("maxIdleMillis", ShownEnd.of(row).maxIdleMillis())
                             .put("expired", row.expired())
                             .put("tombstone", row.removed())
                             .put("bytes", row.bytes())

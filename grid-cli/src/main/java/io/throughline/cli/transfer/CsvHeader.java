@@ -102,9 +102,33 @@ record CsvHeader(
         return origin == Origin.SPREADSHEET_EXPORT ? SpreadsheetText.unmarked(cell) : cell;
     }
 
-    /** Returns the expiry time of a row as it is written, or an empty text. */
-    String expiresAt(List<CsvField> fields) {
-        return expiry < 0 ? "" : content(Spaces.strip(fields.get(expiry).text()));
+    /** Returns the times of a row as they are written. */
+    Parsed.Times times(List<CsvField> fields) {
+        return expiry < 0
+                ? Parsed.Times.NONE
+                : new Parsed.Times(
+                        time(fields, expiry),
+                        time(fields, besideExpiry(TimeColumns.MAX_IDLE)),
+                        time(fields, besideExpiry(TimeColumns.TTL_END)));
+    }
+
+    boolean isTime(int place) {
+        return place == expiry
+                || place == besideExpiry(TimeColumns.MAX_IDLE)
+                || place == besideExpiry(TimeColumns.TTL_END);
+    }
+
+    private String time(List<CsvField> fields, int place) {
+        return place < 0 ? "" : content(Spaces.strip(fields.get(place).text()));
+    }
+
+    /** Finds a column that counts only in a file with values and expiry times, as an export is. Returns -1 for none. */
+    private int besideExpiry(String wanted) {
+        if (expiry < 0 || value < 0) {
+            return -1;
+        }
+        List<Integer> found = columns(names, name -> content(Spaces.strip(name)).equalsIgnoreCase(wanted));
+        return found.isEmpty() ? -1 : found.get(0);
     }
 
     CsvFields split(CharSequence text) {

@@ -157,7 +157,7 @@ final class CsvReader implements EntryReader {
                 header.content(valueText),
                 false,
                 false,
-                header.expiresAt(record.fields()));
+                header.times(record.fields()));
     }
 
     /** Reads a row whose columns together make the value. */
@@ -179,14 +179,7 @@ final class CsvReader implements EntryReader {
         try {
             String document = columns.document(cells, say);
             return new Parsed.Entry(
-                    first.number(),
-                    last.end(),
-                    last.number() + 1,
-                    key,
-                    document,
-                    false,
-                    false,
-                    header.expiresAt(fields));
+                    first.number(), last.end(), last.number() + 1, key, document, false, false, header.times(fields));
         } catch (IllegalArgumentException e) {
             return malformed(first, last, String.valueOf(e.getMessage()));
         }
@@ -204,10 +197,7 @@ final class CsvReader implements EntryReader {
     private void sayLeftOut(List<CsvField> row) {
         List<String> leftOut = new ArrayList<>();
         for (int place = 0; place < row.size(); place++) {
-            if (place == header.key()
-                    || place == header.value()
-                    || place == header.expiry()
-                    || saidLeftOut.get(place)) {
+            if (place == header.key() || place == header.value() || header.isTime(place) || saidLeftOut.get(place)) {
                 continue;
             }
             String name = Spaces.strip(header.names().get(place).text());

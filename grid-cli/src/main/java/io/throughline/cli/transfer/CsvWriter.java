@@ -1,28 +1,21 @@
 package io.throughline.cli.transfer;
 
-import java.time.Instant;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import io.throughline.mapstore.row.EntryEnd;
 
-/**
- * What {@link CsvReader} reads: RFC 4180 with lines that end in {@code \n}.
- *
- * @param withExpiry whether there is a third column, which is empty for a permanent entry
- */
-record CsvWriter(boolean withExpiry) implements EntryWriter {
+/** What {@link CsvReader} reads: RFC 4180 with lines that end in {@code \n}. */
+record CsvWriter(TimeColumns times) implements EntryWriter {
 
     static final String HEADER = "key,value\n";
 
     @Override
     public String header() {
-        return withExpiry ? "key,value," + CsvOptions.EXPIRES_AT + "\n" : HEADER;
+        return times == TimeColumns.NONE ? HEADER : "key,value" + times.names(",") + "\n";
     }
 
     @Override
-    public String entry(String key, String value, @Nullable Instant expiresAt) {
-        String expiry = withExpiry ? "," + Objects.toString(expiresAt, "") : "";
-        String line = field(key) + "," + field(value) + expiry + "\n";
-        return line.equals(header()) ? "\"" + key + "\"," + value + "\n" : line;
+    public String entry(String key, String value, EntryEnd end) {
+        String line = field(key) + "," + field(value) + times.cells(end, text -> text) + "\n";
+        return line.equals(HEADER) ? "\"" + key + "\"," + value + "\n" : line;
     }
 
     private static String field(String text) {

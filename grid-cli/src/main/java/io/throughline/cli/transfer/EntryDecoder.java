@@ -62,13 +62,8 @@ public record EntryDecoder(
             return object;
         }
         Serialized serialized = PlainObjects.serialize(object);
-        if (wanted == Serialized.class) {
-            return serialized;
-        }
-        // Serializing it again shows whether a partition hash or malformed UTF-8 would be lost.
-        return PlainObjects.deserialize(serialized)
-                .filter(plain -> wanted.isInstance(plain)
-                        && PlainObjects.serialize(plain).equals(serialized))
+
+        return PlainObjects.withoutLoss(serialized, wanted)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the %1$s is %2$s, and this map's %1$ss are %3$s. Import the file into a map with %1$s-format: any"
                                 .formatted(part, ObjectDescription.kind(serialized), wanted.getSimpleName())));

@@ -1,7 +1,6 @@
 package io.throughline.cli.transfer;
 
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
+import io.throughline.mapstore.row.EntryEnd;
 
 /** Writes entries as text. */
 interface EntryWriter {
@@ -9,10 +8,6 @@ interface EntryWriter {
     /** What stands before the first entry; may be empty. */
     String header();
 
-    /**
-     * One entry with its line end.
-     *
-     * @param expiresAt null if the entry is permanent
-     */
-    String entry(String key, String value, @Nullable Instant expiresAt);
+    /** One entry with its line end. */
+    String entry(String key, String value, EntryEnd end);
 }

@@ -13,7 +13,6 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.Table.Trait;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -116,7 +115,7 @@ public final class ExportJob {
         OnSignal signal = new OnSignal(() -> say.accept("interrupted." + goOn));
         try (ExportFile output = opened) {
             EntryWriter writer =
-                    options.format().writer(table.keyType(), table.valueType(), table.has(Trait.ROW_ENDS), say);
+                    options.format().writer(table.keyType(), table.valueType(), TimeColumns.of(table), say);
             StoredSchemas schemas = new StoredSchemas(config);
             if (start.bytes() == 0) {
                 output.write(writer.header());

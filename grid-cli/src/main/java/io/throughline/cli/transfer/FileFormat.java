@@ -24,15 +24,12 @@ public enum FileFormat {
                 : Optional.empty();
     }
 
-    /**
-     * @param withExpiry whether the map's rows can expire
-     * @param say takes warnings about what is written
-     */
-    EntryWriter writer(KeyType keys, ValueType values, boolean withExpiry, Consumer<String> say) {
+    /** @param say takes warnings about what is written */
+    EntryWriter writer(KeyType keys, ValueType values, TimeColumns times, Consumer<String> say) {
         return switch (this) {
             case NDJSON -> new NdjsonWriter(keys, values);
-            case CSV -> new FormulaWarning(new CsvWriter(withExpiry), say);
-            case SPREADSHEET -> new SpreadsheetWriter(withExpiry);
+            case CSV -> new FormulaWarning(new CsvWriter(times), say);
+            case SPREADSHEET -> new SpreadsheetWriter(times);
         };
     }
 }

@@ -1,9 +1,8 @@
 package io.throughline.cli.transfer;
 
-import java.time.Instant;
+import io.throughline.mapstore.row.EntryEnd;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Passes entries on unchanged, and warns of the first one that a spreadsheet would run as a formula. Thread-safe. */
 final class FormulaWarning implements EntryWriter {
@@ -23,7 +22,7 @@ final class FormulaWarning implements EntryWriter {
     }
 
     @Override
-    public String entry(String key, String value, @Nullable Instant expiresAt) {
+    public String entry(String key, String value, EntryEnd end) {
         if (!warned.get()
                 && (SpreadsheetText.isFormula(key) || SpreadsheetText.isFormula(value))
                 && !warned.getAndSet(true)) {
@@ -31,6 +30,6 @@ final class FormulaWarning implements EntryWriter {
                     + "key '" + Excerpt.of(key) + "' as a formula, and there may be more such cells. This file is"
                     + " exact; for one that a spreadsheet opens as text, export with --format spreadsheet.");
         }
-        return writer.entry(key, value, expiresAt);
+        return writer.entry(key, value, end);
     }
 }

@@ -5,6 +5,7 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Sentence;
+import io.throughline.mapstore.config.GridMapConfig;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -49,11 +50,11 @@ public final class ImportJob {
     public ImportJob(
             ImportFile file,
             HazelcastInstance client,
-            String map,
+            GridMapConfig map,
             Options options,
             Consumer<String> say,
             ProgressLine progress) {
-        this(file, map, new MapSink(client, client.getMap(map)), options, say, progress);
+        this(file, map.name(), new MapSink(client, client.getMap(map.name()), map.isPlain()), options, say, progress);
     }
 
     ImportJob(ImportFile file, String map, Sink sink, Options options, Consumer<String> say, ProgressLine progress) {

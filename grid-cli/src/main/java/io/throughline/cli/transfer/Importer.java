@@ -2,9 +2,10 @@ package io.throughline.cli.transfer;
 
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.Failure;
+import io.throughline.mapstore.row.EntryEnd;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -142,11 +143,12 @@ final class Importer implements AutoCloseable {
         long bytes = parsed.end() - readUpTo;
         readUpTo = parsed.end();
         if (parsed instanceof Parsed.Entry entry) {
-            if (decoder.expiry().refuses(entry)) {
+            Optional<String> loss = decoder.expiry().loss(entry.times());
+            if (loss.isPresent()) {
                 // --skip-bad does not apply, because the entry is sound and the map is at fault.
                 stopAt(
                         entry.line(),
-                        "the entry has an expiry time, which only a map with entry-ttl: row can store",
+                        loss.get(),
                         " Set that for the map in throughline.yaml, or make the entries permanent with --ignore-expiry.");
                 return;
             }
@@ -174,8 +176,9 @@ final class Importer implements AutoCloseable {
             throws InterruptedException, TimeoutException {
         EntryDecoder.DecodedKey key = decoder.key(entry);
         Object value = decoder.value(entry);
-        Instant expiresAt = decoder.expiry().expiresAt(entry).orElse(null);
-        if (expiresAt != null && decoder.expiry().hasPassed(expiresAt)) {
+        EntryEnd end = decoder.expiry().end(entry.times());
+        InstantSource clock = decoder.expiry().clock();
+        if (end.hasPassed(clock.instant())) {
             expired.incrementAndGet();
             step.done();
             return;
@@ -184,9 +187,9 @@ final class Importer implements AutoCloseable {
             badLines.respelled(entry.line(), entry.key(), key.spelling());
         }
         // Each attempt works out the time that is left, so that a retry does not lengthen the entry's life.
-        Supplier<CompletionStage<?>> write = () -> expiresAt == null
+        Supplier<CompletionStage<?>> write = () -> end.equals(EntryEnd.NEVER)
                 ? sink.write(key.object(), value)
-                : sink.write(key.object(), value, decoder.expiry().timeUntil(expiresAt));
+                : sink.write(key.object(), value, end.remaining(clock.instant()));
         // The window compares objects, so two spellings of one key, such as 7 and 007, keep their order too.
         new Attempts(entry, write, step, window.acquire(key.object(), bytes)).next();
     }

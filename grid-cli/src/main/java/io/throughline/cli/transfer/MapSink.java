@@ -4,25 +4,30 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.hazelcast.access.Serialization;
-import java.time.Duration;
+import io.throughline.mapstore.row.Lifetime;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Imports into a map through a Hazelcast client. */
-record MapSink(HazelcastInstance client, IMap<Object, Object> map) implements Sink {
+record MapSink(HazelcastInstance client, IMap<Object, Object> map, boolean plain) implements Sink {
 
     @Override
     public CompletionStage<?> write(Object key, Object value) {
-        return map.setAsync(Serialization.forHazelcast(key), Serialization.forHazelcast(value));
+        // A plain map would give its own times to a write that names none.
+        return plain
+                ? write(key, value, Lifetime.ENDLESS)
+                : map.setAsync(Serialization.forHazelcast(key), Serialization.forHazelcast(value));
     }
 
     @Override
-    public CompletionStage<?> write(Object key, Object value, Duration timeToLive) {
+    public CompletionStage<?> write(Object key, Object value, Lifetime lifetime) {
         return map.setAsync(
                 Serialization.forHazelcast(key),
                 Serialization.forHazelcast(value),
-                TimeUnit.MILLISECONDS.convert(timeToLive),
+                lifetime.ttlMillis(),
+                TimeUnit.MILLISECONDS,
+                lifetime.maxIdleMillis(),
                 TimeUnit.MILLISECONDS);
     }
 

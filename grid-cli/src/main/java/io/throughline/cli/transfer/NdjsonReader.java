@@ -22,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A key or a value of the format {@code any} is in the field {@code anyKey} or {@code anyValue}. So each line tells by itself how it
  * is to be read, and a release without that format refuses it. A line may also hold a {@linkplain SchemaLine schema}.
  *
- * <p>An entry that expires has the field {@code expiresAt}.
+ * <p>An entry that expires has the field {@code expiresAt}, and may have {@code maxIdleMillis} and {@code ttlEndsAt}.
  */
 final class NdjsonReader implements EntryReader {
 
     static final String ANY_KEY = "anyKey";
     static final String ANY_VALUE = "anyValue";
     static final String EXPIRES_AT = "expiresAt";
+    static final String MAX_IDLE = "maxIdleMillis";
+    static final String TTL_END = "ttlEndsAt";
 
     private static final int LONGEST_KEY = 4096;
 
@@ -103,6 +105,8 @@ final class NdjsonReader implements EntryReader {
         String key = null;
         String value = null;
         String expiresAt = null;
+        String maxIdle = null;
+        String ttlEnd = null;
         boolean anyKey = false;
         boolean anyValue = false;
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -116,9 +120,11 @@ final class NdjsonReader implements EntryReader {
                 anyKey = field.equals(ANY_KEY);
                 key = anyKey ? string(field, parser) : key(parser);
             } else if (field.equals(EXPIRES_AT) || field.equals(CsvOptions.EXPIRES_AT)) {
-                require(expiresAt == null, "'" + field + "' comes a second time");
-                require(parser.currentToken().isScalarValue(), "'" + field + "' must be a time, or null");
-                expiresAt = parser.getText();
+                expiresAt = time(field, expiresAt, parser);
+            } else if (field.equals(MAX_IDLE)) {
+                maxIdle = time(field, maxIdle, parser);
+            } else if (field.equals(TTL_END)) {
+                ttlEnd = time(field, ttlEnd, parser);
             } else {
                 if (!field.equals("value") && !field.equals("text") && !field.equals(ANY_VALUE)) {
                     return malformed(
@@ -143,7 +149,14 @@ final class NdjsonReader implements EntryReader {
                 format.isJson() ? withExportedSpaces(text, key, value) : value,
                 anyKey,
                 anyValue,
-                Objects.requireNonNullElse(expiresAt, ""));
+                new Parsed.Times(
+                        Objects.toString(expiresAt, ""), Objects.toString(maxIdle, ""), Objects.toString(ttlEnd, "")));
+    }
+
+    private static String time(String field, @Nullable String earlier, JsonParser parser) throws IOException {
+        require(earlier == null, "'" + field + "' comes a second time");
+        require(parser.currentToken().isScalarValue(), "'" + field + "' must be a time, or null");
+        return parser.getText();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import java.time.Instant;
@@ -24,8 +25,10 @@ final class NdjsonWriter implements EntryWriter {
     }
 
     @Override
-    public String entry(String key, String value, @Nullable Instant expiresAt) {
-        String end = (expiresAt == null ? "" : ",\"" + NdjsonReader.EXPIRES_AT + "\":\"" + expiresAt + "\"") + "}\n";
+    public String entry(String key, String value, EntryEnd times) {
+        String end = time(NdjsonReader.EXPIRES_AT, times.expiresAt())
+                + (times.maxIdleMillis() == 0 ? "" : "," + quoted(NdjsonReader.MAX_IDLE) + ":" + times.maxIdleMillis())
+                + time(NdjsonReader.TTL_END, times.ttlEndsAt()) + "}\n";
         if (!format.isJson()) {
             String field = format.isSerialized() ? NdjsonReader.ANY_VALUE : "value";
             return beforeKey + quoted(key) + ",\"" + field + "\":" + quoted(value) + end;
@@ -35,6 +38,10 @@ final class NdjsonWriter implements EntryWriter {
                 || value.indexOf('\r') >= 0
                 || value.strip().length() < value.length();
         return beforeKey + quoted(key) + (asString ? ",\"text\":" + quoted(value) : ",\"value\":" + value) + end;
+    }
+
+    private String time(String field, @Nullable Instant time) {
+        return time == null ? "" : "," + quoted(field) + ":" + quoted(time.toString());
     }
 
     private String quoted(String text) {

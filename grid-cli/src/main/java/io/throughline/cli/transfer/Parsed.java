@@ -17,21 +17,27 @@ public sealed interface Parsed {
     /**
      * @param value as the file has it: text, JSON, or bytes in Base64
      * @param anyKey whether the file marks the key as having the format {@code any}
-     * @param expiresAt as the file has it; empty if the entry has no expiry time
      */
     record Entry(
-            long line,
-            long end,
-            long nextLine,
-            String key,
-            String value,
-            boolean anyKey,
-            boolean anyValue,
-            String expiresAt)
+            long line, long end, long nextLine, String key, String value, boolean anyKey, boolean anyValue, Times times)
             implements Parsed {
 
         Entry(long line, long end, long nextLine, String key, String value) {
-            this(line, end, nextLine, key, value, false, false, "");
+            this(line, end, nextLine, key, value, false, false, Times.NONE);
+        }
+    }
+
+    /** An entry's times as the file has them. A time that it lacks is empty. */
+    record Times(String expiresAt, String maxIdle, String ttlEnd) {
+
+        static final Times NONE = new Times("", "", "");
+
+        boolean hasMaxIdle() {
+            return !ExpiryText.isNever(maxIdle) && !maxIdle.equals("0");
+        }
+
+        boolean arePermanent() {
+            return ExpiryText.isNever(expiresAt) && !hasMaxIdle() && ExpiryText.isNever(ttlEnd);
         }
     }
 

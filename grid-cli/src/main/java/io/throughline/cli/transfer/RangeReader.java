@@ -6,12 +6,12 @@ import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,7 @@ final class RangeReader implements Table.Export.EntryConsumer {
     }
 
     @Override
-    public void entry(Key key, Object value, @Nullable Instant expiresAt) throws SQLException, InterruptedException {
+    public void entry(Key key, Object value, EntryEnd end) throws SQLException, InterruptedException {
         if (schemasAreDue) {
             schemas.refresh(); // only now is it certain that the query has begun; see ExportedSchemas
             schemasAreDue = false;
@@ -90,7 +90,7 @@ final class RangeReader implements Table.Export.EntryConsumer {
             throw unreadable(key, "no shard has its Compact schema");
         }
         String printedKey = key.text();
-        text.append(writer.entry(printedKey, table.valueType().print(value), expiresAt));
+        text.append(writer.entry(printedKey, table.valueType().print(value), end));
         entries++;
         last = printedKey;
         if (text.length() >= BLOCK_CHARS) {

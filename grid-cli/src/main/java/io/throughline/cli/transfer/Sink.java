@@ -1,7 +1,7 @@
 package io.throughline.cli.transfer;
 
 import io.throughline.mapstore.compact.CompactSchema;
-import java.time.Duration;
+import io.throughline.mapstore.row.Lifetime;
 import java.util.concurrent.CompletionStage;
 
 /** Where imported entries go. */
@@ -12,7 +12,7 @@ interface Sink {
     CompletionStage<?> write(Object key, Object value);
 
     /** Writes an entry that expires. */
-    default CompletionStage<?> write(Object key, Object value, Duration timeToLive) {
+    default CompletionStage<?> write(Object key, Object value, Lifetime lifetime) {
         throw new UnsupportedOperationException("this sink takes no time to live");
     }
 

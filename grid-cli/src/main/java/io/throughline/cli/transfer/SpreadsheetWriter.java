@@ -1,21 +1,19 @@
 package io.throughline.cli.transfer;
 
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
+import io.throughline.mapstore.row.EntryEnd;
 
 /** Writes CSV in which every cell is {@linkplain SpreadsheetText marked as text}. {@link CsvReader} removes the marks. */
-record SpreadsheetWriter(boolean withExpiry) implements EntryWriter {
+record SpreadsheetWriter(TimeColumns times) implements EntryWriter {
 
     /** Without the byte order mark, Excel reads the file in the system's code page. The marked names identify the form. */
     @Override
     public String header() {
-        return "\uFEFF'key,'value" + (withExpiry ? ",'" + CsvOptions.EXPIRES_AT : "") + "\n";
+        return "\uFEFF'key,'value" + times.names(",'") + "\n";
     }
 
     @Override
-    public String entry(String key, String value, @Nullable Instant expiresAt) {
-        String expiry = expiresAt == null ? "" : cell(expiresAt.toString());
-        return cell(key) + "," + cell(value) + (withExpiry ? "," + expiry : "") + "\n";
+    public String entry(String key, String value, EntryEnd end) {
+        return cell(key) + "," + cell(value) + times.cells(end, SpreadsheetWriter::cell) + "\n";
     }
 
     private static String cell(String text) {

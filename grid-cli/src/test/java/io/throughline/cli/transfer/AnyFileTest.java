@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import java.io.ByteArrayInputStream;
@@ -81,14 +82,15 @@ class AnyFileTest {
     void what_is_exported_is_imported_the_same_in_any_encoding() throws IOException {
         for (int round = 0; round < 2_000; round++) {
             List<String> entries = new ArrayList<>();
-            StringBuilder csv = new StringBuilder(new CsvWriter(false).header());
+            StringBuilder csv = new StringBuilder(new CsvWriter(TimeColumns.NONE).header());
             StringBuilder ndjson = new StringBuilder();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 String key = "k" + text(3);
                 String value = text(6);
                 entries.add(key + "=" + value);
-                csv.append(new CsvWriter(false).entry(key, value, null));
-                ndjson.append(new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.TEXT)).entry(key, value, null));
+                csv.append(new CsvWriter(TimeColumns.NONE).entry(key, value, EntryEnd.NEVER));
+                ndjson.append(new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.TEXT))
+                        .entry(key, value, EntryEnd.NEVER));
             }
             Charset charset = List.of(UTF_8, UTF_16LE, UTF_16BE).get(round % 3);
             LineReader lines = lines(csv.toString().getBytes(charset));

@@ -79,7 +79,7 @@ class CsvColumnsTest {
         for (Parsed next = reader.read(); next != null; next = reader.read()) {
             all.add(
                     next instanceof Parsed.Entry entry
-                            ? entry.key() + "=" + entry.value() + entry.expiresAt()
+                            ? entry.key() + "=" + entry.value() + entry.times().expiresAt()
                             : ((Parsed.Malformed) next).reason());
         }
         return all;

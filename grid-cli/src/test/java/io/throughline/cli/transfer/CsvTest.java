@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.mapstore.row.EntryEnd;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -57,7 +58,7 @@ class CsvTest {
 
     @Test
     void what_is_written_is_read_again() throws IOException {
-        CsvWriter writer = new CsvWriter(false);
+        CsvWriter writer = new CsvWriter(TimeColumns.NONE);
         List<String> awkward = List.of(
                 "plain",
                 "",
@@ -72,7 +73,7 @@ class CsvTest {
                 "x\u00A0",
                 "a;b\tc|d");
         StringBuilder file = new StringBuilder(writer.header());
-        awkward.forEach(text -> file.append(writer.entry(text + "k" + text, text, null)));
+        awkward.forEach(text -> file.append(writer.entry(text + "k" + text, text, EntryEnd.NEVER)));
 
         assertThat(entries(file.toString()))
                 .isEqualTo(awkward.stream()
@@ -133,8 +134,8 @@ class CsvTest {
         assertThat(entries("\"key\",\"value\"\n\"a\",\"1\"\n\"key\",\"value\"\n")
                         .get(1))
                 .startsWith("3: the header comes again");
-        CsvWriter writer = new CsvWriter(false);
-        assertThat(entries(writer.header() + writer.entry("key", "value", null)))
+        CsvWriter writer = new CsvWriter(TimeColumns.NONE);
+        assertThat(entries(writer.header() + writer.entry("key", "value", EntryEnd.NEVER)))
                 .containsExactly("key=value");
     }
 

@@ -8,6 +8,7 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import java.io.ByteArrayInputStream;
@@ -45,7 +46,7 @@ class NdjsonTest {
     void what_is_written_is_read_again_for_every_kind_of_value() throws IOException {
         String awkward = "ä€😀 \"quoted\" back\\slash\ttab\nline\r\n end";
         for (ValueType format : List.of(ValueType.of(ValueFormat.TEXT), ValueType.of(ValueFormat.BINARY))) {
-            String line = new NdjsonWriter(KeyType.text(), format).entry(awkward, awkward, null);
+            String line = new NdjsonWriter(KeyType.text(), format).entry(awkward, awkward, EntryEnd.NEVER);
             assertThat(line).endsWith("\n").containsOnlyOnce("\n");
             assertThat(read(format, line))
                     .singleElement()
@@ -62,7 +63,8 @@ class NdjsonTest {
                 "null",
                 "[ ]",
                 "{\n  \"over\": \"lines\"\r\n}")) {
-            String line = new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.JSON)).entry("k", document, null);
+            String line = new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.JSON))
+                    .entry("k", document, EntryEnd.NEVER);
             assertThat(read(ValueType.of(ValueFormat.JSON), line))
                     .singleElement()
                     .extracting(parsed -> ((Parsed.Entry) parsed).value())
@@ -81,7 +83,7 @@ class NdjsonTest {
             assertThat(read(
                             ValueType.of(ValueFormat.JSON),
                             new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.JSON))
-                                    .entry("k", document, null)))
+                                    .entry("k", document, EntryEnd.NEVER)))
                     .singleElement()
                     .isInstanceOf(Parsed.Entry.class);
         }
@@ -106,7 +108,7 @@ class NdjsonTest {
     @Test
     void the_longest_line_of_an_export_is_within_the_limit_whatever_the_heap() {
         String line = new NdjsonWriter(KeyType.text(), ValueType.of(ValueFormat.TEXT))
-                .entry("\u0001".repeat(512), "\u0001".repeat(1 << 20), null);
+                .entry("\u0001".repeat(512), "\u0001".repeat(1 << 20), EntryEnd.NEVER);
 
         assertThat(LineLimit.of(1 << 20, 32 << 20).heldBytes()).isGreaterThan(line.length());
         assertThat(LineLimit.of(64 << 20, 512 << 20).longestBytes()).isGreaterThan(6 * (64 << 20));

@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastJsonValue;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.PlainObjects;
 import io.throughline.mapstore.row.ValueType;
@@ -16,7 +17,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,7 +48,7 @@ class RoundTripTest {
         }
 
         @Override
-        public String entry(String key, String value, @Nullable Instant expiresAt) {
+        public String entry(String key, String value, EntryEnd end) {
             return field(key) + "," + field(value) + "\n";
         }
 
@@ -66,7 +65,7 @@ class RoundTripTest {
             ValueType values = ValueType.of(kind);
             for (int round = 0; round < 100; round++) {
                 check(
-                        format.writer(KeyType.text(), values, false, warning -> {}),
+                        format.writer(KeyType.text(), values, TimeColumns.NONE, warning -> {}),
                         format,
                         values,
                         entries(kind),
@@ -84,7 +83,7 @@ class RoundTripTest {
             Serialized key = serialized();
             Serialized value = serialized();
             byte[] line = new NdjsonWriter(keys, values)
-                    .entry(keys.print(key), values.print(value), null)
+                    .entry(keys.print(key), values.print(value), EntryEnd.NEVER)
                     .getBytes(UTF_8);
 
             Parsed read = new NdjsonReader(
@@ -135,7 +134,7 @@ class RoundTripTest {
         try (ExportFile output = ExportFile.stream(bytes, gzip)) {
             output.write(writer.header());
             for (Map.Entry<String, String> entry : entries) {
-                output.write(writer.entry(entry.getKey(), entry.getValue(), null));
+                output.write(writer.entry(entry.getKey(), entry.getValue(), EntryEnd.NEVER));
             }
         }
         CsvOptions csv = new CsvOptions("key", "value", null, null, false, null);

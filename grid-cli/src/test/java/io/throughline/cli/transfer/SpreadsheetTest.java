@@ -3,6 +3,7 @@ package io.throughline.cli.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import java.util.ArrayList;
@@ -18,11 +19,11 @@ class SpreadsheetTest {
         for (String formula : List.of("=1+1", "@SUM(A1)", "+A1", "-2+3", "\t=1")) {
             said.clear();
             EntryWriter writer =
-                    FileFormat.CSV.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), false, said::add);
+                    FileFormat.CSV.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), TimeColumns.NONE, said::add);
 
-            assertThat(writer.entry("first", formula, null))
-                    .isEqualTo(new CsvWriter(false).entry("first", formula, null));
-            writer.entry(formula, "second", null);
+            assertThat(writer.entry("first", formula, EntryEnd.NEVER))
+                    .isEqualTo(new CsvWriter(TimeColumns.NONE).entry("first", formula, EntryEnd.NEVER));
+            writer.entry(formula, "second", EntryEnd.NEVER);
 
             assertThat(said).singleElement().asString().contains("value of key 'first'", "--format spreadsheet");
         }
@@ -30,19 +31,22 @@ class SpreadsheetTest {
 
     @Test
     void numbers_and_ordinary_text_cause_no_warning() {
-        EntryWriter writer = FileFormat.CSV.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), false, said::add);
+        EntryWriter writer =
+                FileFormat.CSV.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), TimeColumns.NONE, said::add);
 
-        List.of("", "-", "-5", "+1.5e3", "a=b", "me@example.org").forEach(text -> writer.entry("key", text, null));
+        List.of("", "-", "-5", "+1.5e3", "a=b", "me@example.org")
+                .forEach(text -> writer.entry("key", text, EntryEnd.NEVER));
 
         assertThat(said).isEmpty();
     }
 
     @Test
     void the_spreadsheet_form_marks_every_place_where_a_cell_may_begin() {
-        EntryWriter writer =
-                FileFormat.SPREADSHEET.writer(KeyType.text(), ValueType.of(ValueFormat.TEXT), false, said::add);
+        EntryWriter writer = FileFormat.SPREADSHEET.writer(
+                KeyType.text(), ValueType.of(ValueFormat.TEXT), TimeColumns.NONE, said::add);
 
-        assertThat(writer.entry("007", "=1+1;=2+2\n@A1;b", null)).isEqualTo("\"'007\",\"'=1+1;'=2+2\n'@A1;b\"\n");
+        assertThat(writer.entry("007", "=1+1;=2+2\n@A1;b", EntryEnd.NEVER))
+                .isEqualTo("\"'007\",\"'=1+1;'=2+2\n'@A1;b\"\n");
         assertThat(said).isEmpty();
     }
 }

@@ -35,6 +35,16 @@ public final class PlainObjects {
                         .array());
     }
 
+    /** Converts an object into the Java type of a format. Returns nothing if that would change it. */
+    public static Optional<Object> withoutLoss(Serialized object, Class<?> wanted) {
+        // Serializing it again shows whether a partition hash or malformed UTF-8 would be lost.
+        return wanted == Serialized.class
+                ? Optional.of(object)
+                : deserialize(object)
+                        .filter(plain ->
+                                wanted.isInstance(plain) && serialize(plain).equals(object));
+    }
+
     /** Returns nothing if the object has another type or is malformed. A partition hash is ignored. */
     public static Optional<Object> deserialize(Serialized object) {
         byte[] payload = object.payload();

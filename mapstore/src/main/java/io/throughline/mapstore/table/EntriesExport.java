@@ -1,6 +1,7 @@
 package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.row.DamagedValueException;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
 import java.io.DataInputStream;
@@ -28,8 +29,16 @@ record EntriesExport(EntriesLayout layout) implements Table.Export {
     /** The signature and the flags with which COPY's binary format begins. */
     private static final int COPY_HEADER_BYTES = 15;
 
+    /** A row that no member has completed yet has the times of its map, unless SQL has made it permanent. */
+    static final String MAX_IDLE =
+            "coalesce(max_idle_ms, CASE WHEN ttl_ms = 0 OR expires_at = 'infinity' THEN 0 ELSE -1 END)";
+
+    private static final String TTL_END =
+            "CASE WHEN max_idle_ms > 0 AND ttl_ms > 0 THEN (extract(epoch FROM ttl_start) * 1000)::bigint + ttl_ms ELSE 0 END";
+
     private static final String COPY = "COPY (SELECT {whole_key}, value[[, CASE WHEN isfinite(expires_at)"
-            + " THEN (extract(epoch FROM expires_at) * 1000)::bigint ELSE 0 END]] FROM {table} WHERE {live}";
+            + " THEN (extract(epoch FROM expires_at) * 1000)::bigint ELSE 0 END]]<[, " + MAX_IDLE + ", " + TTL_END
+            + "]> FROM {table} WHERE {live}";
 
     private static final int SAMPLE_KEYS = 2_000;
 
@@ -101,12 +110,9 @@ record EntriesExport(EntriesLayout layout) implements Table.Export {
         while (copy.readShort() >= 0) {
             Key key = layout.keyType().fromColumn(layout.key().fromCopy(field(copy)));
             byte[] value = field(copy);
-            long end = layout.rowsExpire() ? ByteBuffer.wrap(field(copy)).getLong() : 0;
+            EntryEnd end = end(copy);
             try {
-                entries.entry(
-                        key,
-                        layout.valueType().fromColumn(layout.value().fromCopy(value)),
-                        end == 0 ? null : Instant.ofEpochMilli(end));
+                entries.entry(key, layout.valueType().fromColumn(layout.value().fromCopy(value)), end);
             } catch (DamagedValueException e) {
                 entries.damaged(key, String.valueOf(e.getMessage()));
             }
@@ -114,6 +120,18 @@ record EntriesExport(EntriesLayout layout) implements Table.Export {
         if (copy.read() >= 0) { // reading to the end also completes the statement
             throw new IOException("COPY has sent data after its trailer");
         }
+    }
+
+    private EntryEnd end(DataInputStream copy) throws IOException {
+        if (layout.plain()) {
+            return new EntryEnd(time(copy), ByteBuffer.wrap(field(copy)).getLong(), time(copy));
+        }
+        return layout.rowsExpire() ? EntryEnd.at(time(copy)) : EntryEnd.NEVER;
+    }
+
+    private static @Nullable Instant time(DataInputStream copy) throws IOException {
+        long millis = ByteBuffer.wrap(field(copy)).getLong();
+        return millis == 0 ? null : Instant.ofEpochMilli(millis);
     }
 
     private static byte[] field(DataInputStream copy) throws IOException {

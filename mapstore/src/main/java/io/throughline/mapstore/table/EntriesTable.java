@@ -178,8 +178,8 @@ public final class EntriesTable implements Table {
         ValuePreview preview = new ValuePreview(valueType(), characters);
         String text = """
                 SELECT partition, value IS NULL, coalesce(%s, 0), written_at, coalesce(%s, ''), value IS NOT NULL AND NOT ({live})
-                    [[, CASE WHEN value IS NOT NULL AND isfinite(expires_at) THEN expires_at END]]
-                FROM {table} WHERE <<map = ? AND >>key = ?""".formatted(value.bytes("value"), preview.sql("value"));
+                    [[, CASE WHEN value IS NOT NULL AND isfinite(expires_at) THEN expires_at END]]<[, %s]>
+                FROM {table} WHERE <<map = ? AND >>key = ?""".formatted(value.bytes("value"), preview.sql("value"), EntriesExport.MAX_IDLE);
         Sql sql = layout.withKey(Sql.of(layout.fill(text)), checked.get());
         try (PreparedStatement statement = sql.prepare(connection);
                 ResultSet row = statement.executeQuery()) {
@@ -194,7 +194,8 @@ public final class EntriesTable implements Table {
                     row.getTimestamp(4).toInstant(),
                     preview.text(row.getString(5), row.getLong(3)),
                     expiresAt == null ? null : expiresAt.toInstant(),
-                    row.getBoolean(6)));
+                    row.getBoolean(6),
+                    layout.plain() && !row.getBoolean(2) ? row.getLong(8) : 0));
         }
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the beginning of the printed value
  * @param expiresAt null if the entry is permanent
  * @param expired whether that time has passed on this server's clock, so that the key is absent although its row has a value
+ * @param maxIdleMillis 0 for none, and negative until a member has given the row the times of its map
  */
 public record RowSummary(
         int partition,
@@ -20,4 +21,5 @@ public record RowSummary(
         @Nullable Instant writtenAt,
         String value,
         @Nullable Instant expiresAt,
-        boolean expired) {}
+        boolean expired,
+        long maxIdleMillis) {}

@@ -5,6 +5,7 @@ import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
@@ -15,7 +16,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -369,8 +369,8 @@ public interface Table {
 
         /** Receives each entry. */
         interface EntryConsumer {
-            /** @param expiresAt the end of the entry on the shard's clock, or null if it is permanent */
-            void entry(Key key, Object value, @Nullable Instant expiresAt) throws SQLException, InterruptedException;
+            /** @param end on the shard's clock */
+            void entry(Key key, Object value, EntryEnd end) throws SQLException, InterruptedException;
 
             /** @param fault a clause that says why the row's bytes are no value */
             void damaged(Key key, String fault);

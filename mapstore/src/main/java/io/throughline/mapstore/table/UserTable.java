@@ -174,7 +174,7 @@ final class UserTable implements Table {
                 ResultSet row = statement.executeQuery()) {
             return row.next()
                     ? Optional.of(new RowSummary(
-                            ScannedRow.NO_PARTITION, false, row.getLong(1), null, row.getString(2), null, false))
+                            ScannedRow.NO_PARTITION, false, row.getLong(1), null, row.getString(2), null, false, 0))
                     : Optional.empty();
         }
     }

@@ -1,0 +1,123 @@
+package io.throughline.cli.movein;
+
+import com.hazelcast.client.HazelcastClientNotActiveException;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.spi.exception.TargetDisconnectedException;
+import io.throughline.cli.CommandFailed;
+import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.Sentence;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.hazelcast.access.ClusterFacts;
+import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.access.SchemaSearch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster that is copied. Its client only reads, and creates no proxy. For one thread. */
+final class SourceCluster {
+
+    private static final String MAP_SERVICE = "hz:impl:mapService";
+
+    private final HazelcastInstance client;
+    private final List<ClusterFacts.Structure> structures;
+    private final SchemaSearch schemas;
+    private @Nullable SourceSettings settings;
+    private Duration ahead = Duration.ZERO;
+
+    /** @param say takes warnings */
+    SourceCluster(HazelcastInstance client, Consumer<String> say) {
+        ClusterFacts facts = new ClusterFacts(client);
+        this.client = client;
+        this.structures = ask(facts::structures).stream()
+                .filter(structure -> !isInternal(structure.name()))
+                .sorted(Comparator.comparing(ClusterFacts.Structure::name))
+                .toList();
+        this.schemas = new SchemaSearch(id -> ask(() -> facts.schema(id)));
+        try {
+            // An answer's way makes the cluster's clock look behind, so the best of a few counts.
+            ahead = Stream.generate(
+                            () -> Duration.between(facts.time(), Instant.now()).negated())
+                    .limit(3)
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            settings = SourceSettings.parse(facts.memberConfig());
+        } catch (RuntimeException e) {
+            say.accept("warning: the source does not tell its settings (" + reason(e)
+                    + "). Leave out maps that have a MapStore"
+                    + " with --exclude-map, and check that its clock agrees with this machine's.");
+        }
+        if (settings != null && !settings.bigEndian()) {
+            throw new CommandFailed(
+                    ExitCode.FAILED,
+                    "Nothing was copied, because the source sets byte-order or use-native-byte-order, and the grid holds"
+                            + " big-endian objects. Copy the entries with a program that has their classes.");
+        }
+    }
+
+    /** Jet, SQL and Management Center use the first prefix, and the ringbuffers of reliable topics the second. */
+    private static boolean isInternal(String name) {
+        return name.startsWith("__") || name.startsWith("_hz_");
+    }
+
+    List<String> maps() {
+        return structures.stream()
+                .filter(structure -> structure.service().equals(MAP_SERVICE))
+                .map(ClusterFacts.Structure::name)
+                .toList();
+    }
+
+    /** Returns the names of all other structures by their kinds, such as {@code queue}. */
+    Map<String, List<String>> otherStructures() {
+        return structures.stream()
+                .filter(structure -> !structure.service().equals(MAP_SERVICE))
+                .collect(Collectors.groupingBy(
+                        structure -> structure.service().replaceAll("^.*:|Service$", ""),
+                        TreeMap::new,
+                        Collectors.mapping(ClusterFacts.Structure::name, Collectors.toList())));
+    }
+
+    boolean hasStore(String map) {
+        return settings != null && settings.hasStore(map);
+    }
+
+    int size(String map) {
+        return ask(new RawEntries(client, map)::size);
+    }
+
+    SourceMap map(GridMapConfig target) {
+        return new SourceMap(new RawEntries(client, target.name()), ahead, target.maxValueBytes());
+    }
+
+    SchemaSearch schemas() {
+        return schemas;
+    }
+
+    /** @throws CommandFailed if the source gives no answer, or an error */
+    static <T> T ask(Supplier<T> question) {
+        try {
+            return question.get();
+        } catch (RuntimeException e) {
+            throw new CommandFailed(ExitCode.FAILED, "The source cluster cannot be read: " + Sentence.of(reason(e)), e);
+        }
+    }
+
+    private static String reason(RuntimeException failure) {
+        Throwable cause = failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+        return cause instanceof HazelcastClientNotActiveException || cause instanceof TargetDisconnectedException
+                ? "the connection to it was lost"
+                : cause.toString();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.throughline.cli.movein;
+
+import org.jspecify.annotations.NullMarked;
