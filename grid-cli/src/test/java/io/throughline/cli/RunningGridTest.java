@@ -110,6 +110,33 @@ class RunningGridTest {
                 .containsAll(Files.readAllLines(Path.of("../docs/public/json.txt")));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void status_and_doctor_name_what_is_not_stored_and_still_succeed(boolean byConfig) {
+        SharedGrid either = byConfig ? remote : grid;
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(
+                RunningGrid.in(GridDirectory.at(grid.directory())).clientConfig());
+        String name = "@|bold jobs|@ " + byConfig;
+        try {
+            client.getQueue(name).addAll(List.of(1, 2));
+            soon().untilAsserted(() -> {
+                assertThat(either.grid(byConfig ? "doctor" : "status")
+                                .expect(ExitCode.DONE)
+                                .out())
+                        .contains("not stored", "queue '" + name + "' (2 entries)")
+                        .doesNotContain("All is well");
+                assertThat(either.grid("status", "--json")
+                                .json()
+                                .path("memoryOnly")
+                                .toString())
+                        .contains("{\"kind\":\"queue\",\"name\":\"" + name + "\",\"entries\":2}");
+            });
+        } finally {
+            client.getQueue(name).destroy();
+            client.shutdown();
+        }
+    }
+
     private static Stream<String> fields(JsonNode json) {
         return json.isArray()
                 ? StreamSupport.stream(json.spliterator(), false).flatMap(RunningGridTest::fields)

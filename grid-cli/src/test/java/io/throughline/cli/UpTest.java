@@ -267,13 +267,21 @@ class UpTest {
 
     @Test
     @Order(7)
-    void down_after_a_killed_up_leaves_nothing_running() {
+    void down_after_a_killed_up_names_what_is_lost_and_leaves_nothing_running() {
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(
+                RunningGrid.in(up.directory()).clientConfig());
+        client.getQueue("jobs").add("job");
+        client.shutdown();
+        soon().until(() -> up.status().path("memoryOnlyComplete").asBoolean());
         ProcessHandle.of(up.status().path("upPid").asLong()).ifPresent(ProcessHandle::destroyForcibly);
         // A process that is being killed loses its command line before its lock, and down would take it for a stranger.
         soon().until(() -> FolderLock.holder(up.directory()).isEmpty());
         JsonNode status = up.status();
 
-        assertThat(up.grid("down").expect(ExitCode.DONE).out()).contains("Stopped.");
+        var down = up.grid("down").expect(ExitCode.DONE);
+
+        assertThat(down.out().strip()).isEqualTo("Stopped.");
+        assertThat(down.err()).contains("is lost now", "queue 'jobs' (1 entry)");
 
         status.findValues("pid")
                 .forEach(pid -> soon().until(() -> !ProcessHandle.of(pid.asLong())

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -135,6 +136,29 @@ class ConsolePageTest {
                 + "document.querySelector('#where button').click()");
         shows(() -> assertThat(browser.text("#place")).contains("<i>map</i>"));
         assertThat(browser.run("document.title")).contains("Throughline");
+    }
+
+    @Test
+    void structures_are_listed_by_the_page_and_found_by_their_names() {
+        List<String> names = IntStream.range(0, 30)
+                .mapToObj(number -> "<i>jobs</i>-" + number)
+                .toList();
+        names.forEach(name -> grid.client().getQueue(name).add("job"));
+        String search =
+                "const input = document.querySelector('#structures-choice input'); input.value = '%s'; input.dispatchEvent(new Event('input', {bubbles: true}))";
+        try {
+            shows(() -> {
+                browser.run(search.formatted("<I>jobs"));
+                assertThat(browser.text("#structures-count")).isEqualTo("Showing 20 of 30");
+                browser.run("document.querySelector('#more-structures').click()");
+                assertThat(row("structures", "<i>jobs</i>-29")).contains("queue", "no, memory only");
+                assertThat(browser.text("#memory-only")).contains("structures hold data in memory only");
+                browser.run(search.formatted("map kv"));
+                assertThat(row("structures", "kv")).containsPattern("yes, cache\\s+[\\d,]+\\s+\\d");
+            });
+        } finally {
+            names.forEach(name -> grid.client().getQueue(name).destroy());
+        }
     }
 
     @Test

@@ -193,6 +193,7 @@ class ConsoleTest {
                     .setAsync(grid.freshKey(), "no JSON")
                     .exceptionally(refused -> null);
             collect("", document(1, "?since=0"), fields);
+            collect("structures.", json(get(1, "/console/structures.json")), fields);
             collect("where.", json(get(1, "/console/where.json?map=kv&key=a")), fields);
             assertThat(fields)
                     .as(

@@ -13,7 +13,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "down",
         description = {
-            "Stops a grid cleanly, and keeps its data.",
+            "Stops a grid cleanly, and keeps its stored maps.",
+            "It names the queues and other structures whose data is lost, because it is in memory only.",
             "It stops the members first, and then the shards. This also works if 'up' was killed and left"
                     + " them running. It does not change a database that you gave to 'up --postgres'."
         },
@@ -32,6 +33,7 @@ final class DownCommand implements Callable<Integer> {
     public Integer call() {
         Screen screen = Screen.of(spec.commandLine());
         grid.directory().requireGrid();
+        MemoryOnlyNotice.beforeStop("This data is in memory only, and is lost now", grid.directory(), screen);
         screen.print(new StopGrid(grid.directory()).run() ? "Stopped." : "Nothing ran.");
         return ExitCode.DONE.status();
     }

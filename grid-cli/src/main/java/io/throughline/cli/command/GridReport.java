@@ -6,6 +6,7 @@ import io.throughline.cli.shards.ExistingMaps;
 import io.throughline.cli.source.GridSource.Supervision;
 import io.throughline.cli.source.Members;
 import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.internal.Inventory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ record GridReport(
         List<Member> members,
         List<ShardStatus> shards,
         String adviceWithoutMembers,
-        ExistingMaps maps) {
+        ExistingMaps maps,
+        Inventory memoryOnly) {
 
     record Member(Members.Member known, MemberHealth state) {}
 

@@ -13,9 +13,11 @@ import io.throughline.cli.source.ShardNode;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.Inventory;
 import io.throughline.member.pages.MemberPages;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -37,6 +39,11 @@ final class GridSurvey {
         }
         try (Members members = source.members(config.members())) {
             List<Members.Member> known = members.now();
+            List<GridReport.Member> asked = ask(source, known);
+            List<Members.Member> servingFirst = asked.stream()
+                    .sorted(Comparator.comparing(member -> !member.state().serves()))
+                    .map(GridReport.Member::known)
+                    .toList();
             List<String> metrics =
                     config.readsFromStandbys() ? ShardLoads.metricsOf(Members.pagesOf(known)) : List.of();
             return new GridReport(
@@ -44,10 +51,11 @@ final class GridSurvey {
                     config.file(),
                     source.supervision().orElse(null),
                     config.durability(),
-                    ask(source, known),
+                    asked,
                     shards(source, config, config.shards(), metrics),
                     source.adviceWithoutMembers(),
-                    source.isStopped() ? ExistingMaps.declaredIn(config) : ExistingMaps.find(config, Duration.ZERO));
+                    source.isStopped() ? ExistingMaps.declaredIn(config) : ExistingMaps.find(config, Duration.ZERO),
+                    source.isStopped() ? Inventory.of(List.of()) : members.memoryOnly(servingFirst));
         }
     }
 
@@ -62,7 +70,8 @@ final class GridSurvey {
                     ask(source, members.now()),
                     List.of(),
                     source.adviceWithoutMembers(),
-                    new ExistingMaps(List.of(), Map.of()));
+                    new ExistingMaps(List.of(), Map.of()),
+                    Inventory.of(List.of()));
         }
     }
 

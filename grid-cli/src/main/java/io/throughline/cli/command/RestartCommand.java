@@ -59,6 +59,10 @@ final class RestartCommand implements Callable<Integer> {
     public Integer call() {
         Screen screen = Screen.of(spec.commandLine());
         try (RestartRequest request = RestartRequest.open(grid.directory())) {
+            MemoryOnlyNotice.beforeStop(
+                    "This data is in memory only. A restart hands it from member to member, and './grid down' would lose it",
+                    grid.directory(),
+                    screen);
             return send(request, subscribersReady, screen, outcome -> {
                 if (json.wanted()) {
                     json.print(outcome.toJson());

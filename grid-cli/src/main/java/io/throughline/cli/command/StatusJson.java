@@ -7,6 +7,7 @@ import io.throughline.cli.client.ShardLoads;
 import io.throughline.cli.shards.NodeState;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.source.GridSource.Supervision;
+import io.throughline.mapstore.internal.Structure;
 import java.util.Locale;
 
 /** A {@link GridReport} for scripts. Its fields are public: docs/public/json.txt lists them. Stateless. */
@@ -40,6 +41,15 @@ final class StatusJson {
         }
         MapList.addTo(root, report.maps())
                 .put("mapsComplete", !report.stopped() && report.maps().unread().isEmpty());
+        ArrayNode memoryOnly = root.putArray("memoryOnly");
+        for (Structure structure : report.memoryOnly().structures()) {
+            memoryOnly
+                    .addObject()
+                    .put("kind", structure.kind().label())
+                    .put("name", structure.name())
+                    .put("entries", structure.entries());
+        }
+        root.put("memoryOnlyComplete", report.memoryOnly().gaps().isEmpty());
         ArrayNode members = root.putArray("members");
         for (GridReport.Member member : report.members()) {
             members.addObject()

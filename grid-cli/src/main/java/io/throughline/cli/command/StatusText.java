@@ -37,6 +37,8 @@ record StatusText(GridReport report) {
         report.shards().forEach(shard -> shard.nodes().forEach(node -> rows.add(row(shard, node))));
         print(screen, rows);
         screen.printRaw("  maps: " + report.maps().summary());
+        MemoryOnlyNotice.lines("not stored, and lost when the grid stops", report.memoryOnly())
+                .forEach(line -> screen.printRaw("  " + line));
         printWarnings(screen);
     }
 

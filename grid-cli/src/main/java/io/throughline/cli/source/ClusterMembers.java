@@ -5,10 +5,13 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.client.GridClients;
+import io.throughline.mapstore.admin.GridInventory;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.internal.Inventory;
 import io.throughline.member.PagesOverHazelcast;
 import io.throughline.member.pages.MemberPages;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The members as the cluster itself lists them. It asks them through Hazelcast, since their health ports may be out of reach. */
 final class ClusterMembers implements Members {
+
+    private static final Duration INVENTORY_PATIENCE = Duration.ofSeconds(5);
 
     private final String cluster;
     private final List<String> listed;
@@ -54,6 +59,14 @@ final class ClusterMembers implements Members {
         members.sort(Comparator.comparing(Member::name).thenComparing(Member::address));
         members.addAll(missing(members));
         return members;
+    }
+
+    /** The client asks each member itself, because all of them may be embedded. */
+    @Override
+    public Inventory memoryOnly(List<Member> candidates) {
+        return client == null || candidates.isEmpty()
+                ? Inventory.unknown("no member answers")
+                : GridInventory.memoryOnly(client, INVENTORY_PATIENCE);
     }
 
     /** The count decides whether any are missing, because behind a proxy no listed address is that of a member. */

@@ -1,6 +1,9 @@
 package io.throughline.cli.source;
 
+import io.throughline.mapstore.internal.Inventory;
 import io.throughline.member.pages.MemberPages;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,23 @@ public interface Members extends AutoCloseable {
     /** The pages of those that are not absent. */
     default List<MemberPages> pages() {
         return pagesOf(now());
+    }
+
+    /**
+     * Returns the whole grid's data that no store has. Any one member answers for all. A failure becomes a gap of the inventory.
+     *
+     * @param candidates the members to try. Only the first three are tried, which bounds the wait if all are stalled.
+     */
+    default Inventory memoryOnly(List<Member> candidates) {
+        String reason = "no member answers";
+        for (MemberPages member : pagesOf(candidates).stream().limit(3).toList()) {
+            try {
+                return Inventory.fromJson(member.read(MemberPages.MEMORY_ONLY).getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                reason = "the members do not answer, or run an earlier release";
+            }
+        }
+        return Inventory.unknown(reason);
     }
 
     static List<MemberPages> pagesOf(List<Member> members) {

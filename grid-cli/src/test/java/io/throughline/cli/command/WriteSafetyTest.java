@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
+import io.throughline.mapstore.internal.Inventory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ class WriteSafetyTest {
                                 new Members.Member("member-1", "127.0.0.1:5701", "", 1, null, ""), member)),
                         List.of(new ShardStatus("shard-1", List.of(nodes), acknowledgesAlone, null)),
                         "",
-                        new ExistingMaps(List.of(), Map.of()))
+                        new ExistingMaps(List.of(), Map.of()),
+                        Inventory.of(List.of()))
                 .safety();
     }
 

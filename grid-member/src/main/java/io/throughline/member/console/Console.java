@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -44,8 +45,10 @@ public final class Console implements AutoCloseable {
     private final OwnFigures own;
     private final OtherMembers others;
     private final ShardLooks shards;
+    private final StructureTable structures;
     private final Map<String, Integer> partitions;
     private final ThreadPoolExecutor looks;
+    private final ExecutorService estimates;
     private final ScheduledExecutorService timer;
     private int samplesTaken;
 
@@ -68,6 +71,8 @@ public final class Console implements AutoCloseable {
                 4, 4, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> daemon(task, "console-shards"));
         looks.allowCoreThreadTimeOut(true);
         this.shards = new ShardLooks(grid, looks);
+        this.estimates = Executors.newCachedThreadPool(task -> daemon(task, "console-rows"));
+        this.structures = new StructureTable(hazelcast, grid.config(), estimates, clock);
         this.partitions = new HashMap<>();
         for (int partition = 0; partition < grid.config().partitions(); partition++) {
             partitions.merge(grid.shardOf(partition), 1, Integer::sum);
@@ -124,6 +129,10 @@ public final class Console implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         return Page.json(200, document(since));
+    }
+
+    Page structures() {
+        return Page.json(200, structures.document());
     }
 
     /** Where a key is. */
@@ -190,5 +199,6 @@ public final class Console implements AutoCloseable {
     public void close() {
         timer.shutdownNow();
         looks.shutdownNow();
+        estimates.shutdownNow();
     }
 }

@@ -30,6 +30,7 @@ public final class ConsolePages {
             "dom.js",
             "history.js",
             "picture.js",
+            "structures.js",
             "words.js");
 
     private static final Map<String, String> TYPES =
@@ -89,6 +90,7 @@ public final class ConsolePages {
             case "" -> new Page(301, "text/plain", "", Map.of("Location", PATH.substring(1) + "/"));
             case "/" -> file("index.html");
             case "/grid.json" -> grid(query.get("since"));
+            case "/structures.json" -> console.structures();
             case "/where.json" -> where(query.get("map"), query.get("key"));
             case "/uplot.js" -> file(UPLOT + ".iife.min.js");
             case "/uplot.css" -> file(UPLOT + ".min.css");

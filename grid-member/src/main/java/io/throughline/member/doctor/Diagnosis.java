@@ -21,6 +21,8 @@ public record Diagnosis(List<Finding> findings) {
             Level.COSTS_SPEED, "@|yellow costs speed     |@",
             Level.FINE, "@|green fine            |@");
 
+    private static final String NOT_STORED = "@|yellow not stored      |@";
+
     public Diagnosis {
         findings = List.copyOf(findings);
     }
@@ -41,8 +43,9 @@ public record Diagnosis(List<Finding> findings) {
         findings.stream().map(Finding::subject).distinct().forEach(subject -> {
             out.println(subject);
             for (Finding finding : sections.getOrDefault(subject, List.of())) {
-                out.println("  " + ansi.string(LABELS.get(finding.level())) + "  " + finding.check() + ": "
-                        + finding.text());
+                out.println("  "
+                        + ansi.string(MemoryOnlyFindings.namesData(finding) ? NOT_STORED : LABELS.get(finding.level()))
+                        + "  " + finding.check() + ": " + finding.text());
             }
         });
         out.println(summary());
@@ -52,12 +55,14 @@ public record Diagnosis(List<Finding> findings) {
     private String summary() {
         long broken = count(Level.BREAKS_PROMISE);
         long slow = count(Level.COSTS_SPEED);
-        return broken + slow == 0
+        boolean memoryOnly = findings.stream().anyMatch(MemoryOnlyFindings::namesData);
+        return broken + slow == 0 && !memoryOnly
                 ? "All is well."
                 : (broken == 0 ? "No promise is broken" : broken + " to mend, as a promise depends on it") + "; "
                         + (slow == 0
                                 ? "nothing costs speed."
-                                : slow + " that cost" + (slow == 1 ? "s" : "") + " speed.");
+                                : slow + " that cost" + (slow == 1 ? "s" : "") + " speed.")
+                        + (memoryOnly ? " Some data is in memory only." : "");
     }
 
     public ObjectNode toJson() {

@@ -107,7 +107,7 @@ public final class Doctor {
                     .filter(number -> ports.get(number).level() == Level.FINE)
                     .mapToObj(members::get)
                     .toList();
-            findings.addAll(PatchFindings.ask(hazelcast, listening));
+            findings.addAll(ClusterFindings.ask(hazelcast, listening));
             Map<String, Long> clocks = new LinkedHashMap<>(servers.clocks());
             askMembers(
                     health.isEmpty() && givenMembers.isEmpty() ? usualHealth(members) : health,

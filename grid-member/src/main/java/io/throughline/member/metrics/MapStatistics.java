@@ -18,10 +18,11 @@ public record MapStatistics(HazelcastInstance member, GridConfig config) {
      * @param declaration one of {@link GridConfig#tables}
      */
     public Map<String, LocalMapStats> of(GridMapConfig declaration) {
-        if (!declaration.sharesTable()) {
-            return Map.of(declaration.name(), member.getMap(declaration.name()).getLocalMapStats());
-        }
         MemberMaps maps = new MemberMaps(MemberInternals.of(member));
+        if (!declaration.sharesTable()) {
+            return Map.of(declaration.name(), maps.statistics(declaration.name()));
+        }
+
         Map<String, LocalMapStats> found = new TreeMap<>();
         for (String name : maps.names()) {
             if (config.map(name)

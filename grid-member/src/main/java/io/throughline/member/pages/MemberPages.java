@@ -18,10 +18,13 @@ public interface MemberPages {
     String METRICS = "/metrics";
     String FIGURES = "/console/grid.json";
 
+    /** The whole grid's data that no store has. Only the health port serves it, because a client can ask the members itself. */
+    String MEMORY_ONLY = "/memory-only";
+
     /**
      * Returns the page's text, also where the page reports an error.
      *
-     * @param path {@link #READINESS}, {@link #METRICS} or {@link #FIGURES}
+     * @param path {@link #READINESS}, {@link #METRICS}, {@link #FIGURES} or {@link #MEMORY_ONLY}
      * @throws IOException if the member does not answer
      */
     String read(String path) throws IOException;

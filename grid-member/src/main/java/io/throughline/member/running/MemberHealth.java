@@ -8,6 +8,7 @@ import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.admin.GridInventory;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.member.config.MemberSettings;
@@ -30,6 +31,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 final class MemberHealth implements AutoCloseable {
 
     private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4";
+
+    /** Less than a command waits for a page. */
+    private static final Duration INVENTORY_PATIENCE = Duration.ofSeconds(2);
 
     private final String name;
     private final PrometheusMeterRegistry meters;
@@ -134,6 +139,9 @@ final class MemberHealth implements AutoCloseable {
         List<Check> flags = jvm(JvmFlags.missing());
         checks.add(() -> flags);
         member = address;
+        server.serveBelow(
+                MemberPages.MEMORY_ONLY,
+                uri -> Page.json(200, GridInventory.memoryOnly(hazelcast, INVENTORY_PATIENCE)));
         OfferedPages.offer(hazelcast, path -> page(path).body());
         return shards;
     }

@@ -4,6 +4,7 @@ import { Charts, read } from "./charts.js";
 import { element, show, table } from "./dom.js";
 import { combined, FIGURES, History, refused, titleOf } from "./history.js";
 import { allClients, draw } from "./picture.js";
+import { Structures } from "./structures.js";
 import {
   answers, bytes, clientType, clock, duration, hasWarning, lag, millis, missing, missingStandbys, moment, needsStandbys, NONE,
   number, percent, plural, shardState, stateOf,
@@ -16,12 +17,13 @@ const RECENT_EVENTS = 5;
 const at = (id) => document.getElementById(id);
 const history = new History();
 const charts = new Charts(at("charts"));
+const structures = new Structures();
 let latest = null;
 let paused = false;
 let asking = false;
 
-async function ask() {
-  const answer = await fetch(`grid.json?since=${history.since}`, { signal: AbortSignal.timeout(ANSWER_WITHIN) });
+async function ask(page) {
+  const answer = await fetch(page, { signal: AbortSignal.timeout(ANSWER_WITHIN) });
   if (!answer.ok) {
     throw new Error((await answer.text()).trim());
   }
@@ -31,7 +33,7 @@ async function ask() {
 async function update() {
   let answer;
   try {
-    answer = await ask();
+    answer = await ask(`grid.json?since=${history.since}`);
   } catch (failure) {
     const since = latest === null ? "" : ` These figures are ${duration(Date.now() - latest.time)} old.`;
     state("✕", "bad", `This member is not responding (${failure.message}).${since} Every other member serves the same page.`);
@@ -40,6 +42,7 @@ async function update() {
   latest = answer;
   history.add(latest);
   render(latest);
+  await ask("structures.json").then((found) => structures.update(found), (failure) => structures.failed(failure));
 }
 
 async function run() {
@@ -299,11 +302,7 @@ async function look(event) {
   const query = new URLSearchParams(new FormData(at("where")));
   show(at("place"), "Searching …");
   try {
-    const answer = await fetch(`where.json?${query}`, { signal: AbortSignal.timeout(ANSWER_WITHIN) });
-    if (!answer.ok) {
-      throw new Error((await answer.text()).trim());
-    }
-    show(at("place"), place(await answer.json()));
+    show(at("place"), place(await ask(`where.json?${query}`)));
   } catch (failure) {
     show(at("place"), `✕ ${failure.message}`);
   }

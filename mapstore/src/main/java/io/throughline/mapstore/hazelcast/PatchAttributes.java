@@ -25,12 +25,15 @@ public final class PatchAttributes {
     /** With a patch's name, this is the attribute of a patch that is not active. Its value is {@code STATE: reason}. */
     private static final String PREFIX = "throughline.patch.";
 
+    /** A member with this attribute can list its structures. One without it would log an error if it were asked. */
+    private static final String INVENTORY = "throughline.inventory";
+
     private static final String SEPARATOR = ": ";
 
     private PatchAttributes() {}
 
     static Map<String, String> of(List<PatchStatus> statuses) {
-        Map<String, String> attributes = new HashMap<>(Map.of(REPORTS, "1"));
+        Map<String, String> attributes = new HashMap<>(Map.of(REPORTS, "1", INVENTORY, "1"));
         statuses.stream()
                 .filter(status -> status.state() != State.ACTIVE)
                 .forEach(
@@ -71,5 +74,9 @@ public final class PatchAttributes {
         Kind kind = state == State.MISSING ? Kind.CORRECTION : Kind.SPEED_UP;
         return new PatchStatus(
                 name, kind, state, reason, "", "The member runs a later release, and its log says more.");
+    }
+
+    public static boolean hasInventory(Member member) {
+        return member.getAttribute(INVENTORY) != null;
     }
 }

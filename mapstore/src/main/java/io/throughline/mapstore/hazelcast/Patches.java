@@ -23,6 +23,7 @@ import io.throughline.mapstore.hazelcast.correction.MergeFilter;
 import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
 import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.shared.MapGets;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
@@ -90,6 +91,7 @@ public final class Patches implements AutoCloseable {
     private final GridConfig config;
     private final PatchStates states;
     private final boolean joinedAlready;
+    private volatile MapGets mapGets = new MapGets();
     private @Nullable Hooks hooks;
     private volatile boolean hasRecordStores;
     private volatile boolean closed;
@@ -186,6 +188,7 @@ public final class Patches implements AutoCloseable {
      * @param settings of all maps that are written through
      */
     public void installCore(MapLanes mapLanes, GetCounts counts, List<MapConfig> settings) {
+        mapGets = counts.byMap();
         Predicate<String> maps = config.storedMaps();
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
         hasRecordStores = states.install(
@@ -261,5 +264,10 @@ public final class Patches implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+    }
+
+    /** Returns the hits and misses of each map, which are counted from {@link #installCore} on. */
+    public MapGets mapGets() {
+        return mapGets;
     }
 }

@@ -13,6 +13,7 @@ import io.throughline.mapstore.feature.expiry.RowExpiry;
 import io.throughline.mapstore.feature.feed.ChangeFeeds;
 import io.throughline.mapstore.feature.heap.HeapGuard;
 import io.throughline.mapstore.feature.interceptors.InterceptedMaps;
+import io.throughline.mapstore.feature.inventory.MemberInventory;
 import io.throughline.mapstore.feature.loading.Loading;
 import io.throughline.mapstore.feature.nearcache.NearCacheSupport;
 import io.throughline.mapstore.feature.objects.StoredObjects;
@@ -95,6 +96,7 @@ public final class MemberStores implements AutoCloseable {
                 new Refreshing(member),
                 new StoredCalls(core),
                 new InterceptedMaps(core),
+                new MemberInventory(core, map -> MemoryOnlyMaps.reports(member, config, map)),
                 new NearCacheSupport(core));
         this.purge = new TombstonePurge(
                 pools,

@@ -9,6 +9,7 @@ import io.throughline.mapstore.settings.UndeclaredMapSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,10 @@ final class MemoryOnlyMaps {
 
     private static final Logger log = LoggerFactory.getLogger(MemoryOnlyMaps.class);
 
+    /** An application may make a map for each request. */
+    private static final int MOST_WARNINGS = 100;
+
+    private final AtomicLong warnings = new AtomicLong();
     private final MemberInternals member;
     private final GridConfig config;
     private volatile List<String> names = List.of();
@@ -45,16 +50,21 @@ final class MemoryOnlyMaps {
         return maps;
     }
 
+    static boolean reports(MemberInternals member, GridConfig config, String map) {
+        return config.undeclaredMaps() == null
+                && UndeclaredMapSettings.leaveInMemory(member.hazelcast().getConfig(), map);
+    }
+
     private void search() {
         Set<String> told = Set.copyOf(names);
         names = new MemberMaps(member)
                 .names().stream()
-                        .filter(map -> UndeclaredMapSettings.leaveInMemory(
-                                member.hazelcast().getConfig(), map))
+                        .filter(map -> reports(member, config, map))
                         .sorted()
                         .toList();
         names.stream()
                 .filter(map -> !told.contains(map))
+                .takeWhile(map -> warnings.incrementAndGet() <= MOST_WARNINGS)
                 .forEach(map -> log.warn(
                         "A map is in memory only, and lost with its members: {}. With undeclared-maps: refuse in"
                                 + " throughline.yaml such maps are refused, with undeclared-maps: memory they are as they"

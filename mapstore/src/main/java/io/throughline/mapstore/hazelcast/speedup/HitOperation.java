@@ -55,7 +55,7 @@ public final class HitOperation extends ReadonlyKeyBasedMapOperation implements 
             return CallStatus.WAIT;
         }
         Record<?> record = recordStore.getRecordOrNull(dataKey, false);
-        counts.count(record != null);
+        counts.count(name, record != null);
         if (!direct || record == null || record.getValue() == null || !QueuedWrites.noneFor(recordStore, dataKey)) {
             return super.call();
         }

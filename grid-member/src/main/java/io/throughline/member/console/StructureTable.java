@@ -1,0 +1,84 @@
+package io.throughline.member.console;
+
+import com.hazelcast.core.HazelcastInstance;
+import io.throughline.mapstore.admin.GridInventory;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.internal.InventorySource;
+import io.throughline.mapstore.internal.Structure;
+import io.throughline.mapstore.internal.Structure.Calls;
+import io.throughline.mapstore.internal.Structure.Kind;
+import io.throughline.mapstore.internal.Structure.Storage;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Joins what the members hold with what the shards hold, for {@code structures.json}. Thread-safe. */
+final class StructureTable {
+
+    /** Further pages that are open get the same document for this long. */
+    private static final Duration FRESH = Duration.ofSeconds(2);
+
+    record Document(long time, List<Row> structures, List<String> gaps) {}
+
+    record Row(
+            String kind,
+            String name,
+            String storage,
+            long entries,
+            @Nullable Long rows,
+            @Nullable Calls calls) {}
+
+    private final HazelcastInstance hazelcast;
+    private final GridConfig config;
+    private final ShardRows rows;
+    private final Clock clock;
+    private @Nullable Document latest;
+    private long latestNanos;
+
+    StructureTable(HazelcastInstance hazelcast, GridConfig config, Executor threads, Clock clock) {
+        this.hazelcast = hazelcast;
+        this.config = config;
+        this.rows = new ShardRows(InventorySource.of(hazelcast), config, threads);
+        this.clock = clock;
+    }
+
+    synchronized Document document() {
+        if (latest == null || System.nanoTime() - latestNanos > FRESH.toNanos()) {
+            latest = gather();
+            latestNanos = System.nanoTime();
+        }
+        return latest;
+    }
+
+    private Document gather() {
+        long time = clock.millis();
+        CompletableFuture<Void> shards =
+                rows.ask().completeOnTimeout(null, OtherMembers.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        Inventory inMemory = GridInventory.all(hazelcast, OtherMembers.PATIENCE);
+        shards.join();
+        List<Structure> stored = Stream.concat(
+                        config.maps().stream(), rows.maps().distinct().flatMap(map -> config.map(map).stream()))
+                .map(map -> new Structure(Kind.MAP, map.name(), Storage.of(map), 0, null))
+                .toList();
+        Inventory all = Inventory.sum(List.of(inMemory, new Inventory(stored, rows.gaps())));
+        return new Document(time, all.structures().stream().map(this::row).toList(), all.gaps());
+    }
+
+    private Row row(Structure structure) {
+        boolean stored = structure.storage() == Storage.PLAIN || structure.storage() == Storage.CACHE;
+        return new Row(
+                structure.kind().label(),
+                structure.name(),
+                structure.storage().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                structure.entries(),
+                stored ? config.map(structure.name()).map(rows::of).orElse(null) : null,
+                structure.calls());
+    }
+}
