@@ -1,6 +1,7 @@
 package io.throughline.cli;
 
 import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
@@ -9,6 +10,7 @@ import io.throughline.cli.source.Members;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.admin.Inspection;
+import io.throughline.mapstore.admin.MapStorage;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
@@ -19,6 +21,7 @@ import io.throughline.mapstore.table.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -134,6 +137,19 @@ public final class RunningGrid {
                                     .orElse(":")
                             + String.valueOf(e.getMessage()).replaceFirst(".*", ""),
                     e);
+        }
+    }
+
+    /** @throws CommandFailed if the application's settings keep the map in memory, which only the members know */
+    public void requireStored(HazelcastInstance client, String map) {
+        Optional<String> obstacle;
+        try {
+            obstacle = MapStorage.whyNotStored(client, config, map);
+        } catch (HazelcastException e) {
+            throw new CommandFailed(ExitCode.FAILED, "Nothing was done, because " + e.getMessage() + ".", e);
+        }
+        if (obstacle.isPresent()) {
+            throw new CommandFailed(ExitCode.USAGE, "Nothing was done: " + obstacle.get() + ".");
         }
     }
 

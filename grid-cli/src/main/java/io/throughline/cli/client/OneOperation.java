@@ -44,6 +44,7 @@ public final class OneOperation {
         on(
                 grid,
                 client -> {
+                    grid.requireStored(client, map);
                     operation.accept(client.getMap(map), Serialization.forHazelcast(parsed));
                     return true;
                 },
@@ -57,6 +58,8 @@ public final class OneOperation {
         HazelcastInstance client = grid.connectForOneOperation();
         try {
             return operation.apply(client);
+        } catch (CommandFailed e) {
+            throw e;
         } catch (RuntimeException e) {
             throw failed.apply(e);
         } finally {

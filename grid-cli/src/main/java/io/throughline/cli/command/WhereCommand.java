@@ -81,6 +81,7 @@ final class WhereCommand implements Callable<Integer> {
         PartitionPlace place;
         HazelcastInstance client = running.connectForOneOperation();
         try {
+            running.requireStored(client, map);
             place = PartitionPlace.of(client, parsed);
         } finally {
             client.getLifecycleService().terminate();

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.hazelcast;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
@@ -11,7 +12,11 @@ import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.correction.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.TransactionMap;
@@ -34,10 +39,10 @@ final class GridOperations extends MapOperationProviders {
     private final MapOperationProvider ours;
     private final MapOperationProvider others;
 
-    private GridOperations(Predicate<String> maps, MapServiceContext service, GetCounts counts, boolean directHits) {
-        this.maps = maps;
+    private GridOperations(GridConfig grid, MapServiceContext service, GetCounts counts, boolean directHits) {
+        this.maps = grid.storedMaps();
         this.ours = new Ours(service, counts, directHits);
-        this.others = new Others(service.getNodeEngine().getConfig());
+        this.others = new Others(service.getNodeEngine().getConfig(), grid);
     }
 
     /**
@@ -46,12 +51,12 @@ final class GridOperations extends MapOperationProviders {
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    static void putInto(
-            Hooks hooks, NodeEngineImpl engine, Predicate<String> maps, GetCounts counts, boolean directHits)
+    static void putInto(Hooks hooks, NodeEngineImpl engine, GridConfig grid, GetCounts counts, boolean directHits)
             throws ReflectiveOperationException {
         StepFields.link();
+        Predicate<String> maps = grid.storedMaps();
         MapService service = engine.getService(MapService.SERVICE_NAME);
-        hooks.maps().replaceOperations(new GridOperations(maps, service.getMapServiceContext(), counts, directHits));
+        hooks.maps().replaceOperations(new GridOperations(grid, service.getMapServiceContext(), counts, directHits));
         GridIndexes.putInto(hooks, service.getMapServiceContext(), maps);
         hooks.context()
                 .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);
@@ -134,9 +139,26 @@ final class GridOperations extends MapOperationProviders {
     private static final class Others extends DefaultMapOperationProvider {
 
         private final Config config;
+        private final GridConfig grid;
 
-        Others(Config config) {
+        Others(Config config, GridConfig grid) {
             this.config = config;
+            this.grid = grid;
+        }
+
+        /** A resilient client knows only throughline.yaml. At {@code MAP_UNDECLARED} it would write to the shard instead. */
+        @Override
+        public MapOperation createSetOperation(String map, Data key, Data value, long ttl, long maxIdle) {
+            if (value.getType() == AttemptEnvelope.TYPE_ID
+                    && grid.whyLeftInMemory(map).isPresent()) {
+                throw new HazelcastException(new RefusedException(
+                                ErrorCode.ENVELOPE_INVALID,
+                                "Nothing was stored. A resilient client needs a stored map, but " + grid.missing(map)
+                                        + ".",
+                                null)
+                        .getMessage());
+            }
+            return super.createSetOperation(map, key, value, ttl, maxIdle);
         }
 
         /** An undeclared map's store refuses what is written. It is never told of a {@code putTransient}, but of a {@code set}. */

@@ -192,7 +192,7 @@ public final class Patches implements AutoCloseable {
         Predicate<String> maps = config.storedMaps();
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
         hasRecordStores = states.install(
-                () -> GridOperations.putInto(hooks(), engine, maps, counts, directHits), OF_MAP_OPERATIONS);
+                () -> GridOperations.putInto(hooks(), engine, config, counts, directHits), OF_MAP_OPERATIONS);
         if (!hasRecordStores) {
             refuseMapsThatNeedPatches("this Hazelcast differs from 5.7.0");
         }

@@ -1,15 +1,28 @@
 package io.throughline.mapstore.member;
 
+import com.hazelcast.cluster.Member;
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.config.MapConfig;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.access.MapConfigs;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.hook.ConfigHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.settings.GivenSettings;
 import io.throughline.mapstore.settings.MapAdditions;
+import io.throughline.mapstore.settings.MapAgreement;
+import io.throughline.mapstore.settings.MapReport;
+import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.table.SharedTable;
+import io.throughline.mapstore.writer.GridMembers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,17 +34,25 @@ final class ConfiguredMaps {
     private final MemberInternals member;
     private final GridConfig grid;
     private final MapConfigs settings;
+    private final LateSettings late;
     private final MapLookup lookup;
+    private final MapAgreement agreement;
+    private final Set<String> entriesOfStart;
+    private volatile Set<Member> compared = Set.of();
 
     ConfiguredMaps(MemberInternals member, GridConfig grid) {
         this.member = member;
         this.grid = grid;
         this.settings = new MapConfigs(member);
-        this.lookup = new MapLookup(settings, grid);
+        this.late = new LateSettings(settings, grid);
+        this.lookup = new MapLookup(settings, grid, late);
+        this.agreement = new MapAgreement(settings.ofStart(), grid);
+        this.entriesOfStart = Set.copyOf(settings.ofStart().getMapConfigs().keySet());
     }
 
     /** @throws StartRefusedException if maps would stay in memory because the patch does not fit */
-    void install(Patches patches) {
+    void install(Patches patches, GridMembers members) {
+        members.requireAgreement(agreement.attributes(), agreement::objection);
         if (!patches.install(Patch.MAP_SETTINGS, this::putInto) && MapAdditions.areMadeAtLookup(grid)) {
             throw new StartRefusedException(grid.file()
                     + " has a pattern or a map with semantics: plain, which needs the patch " + Patch.MAP_SETTINGS.key()
@@ -46,13 +67,80 @@ final class ConfiguredMaps {
         if (!grid.patterns().isEmpty()) {
             grid.patterns().leaveInMemory(lookup::whyInMemory);
         }
+        if (hasPlainMaps()) {
+            hooks.maps().cloneForProcessors(this::holdsPlainObjects);
+            ConfigHooks.onOpened(hooks.maps(), late::opened, late::destroyed);
+            new ConfigHooks(member).onAddedEntry(late::added);
+        }
+        ConfigHooks.onCreated(hooks.maps(), this::report);
+    }
+
+    private boolean hasPlainMaps() {
+        return grid.tables().stream().anyMatch(GridMapConfig::isPlain);
+    }
+
+    private boolean holdsPlainObjects(String map) {
+        return grid.map(map).filter(GridMapConfig::isPlain).isPresent()
+                && settings.given(map).getInMemoryFormat() == InMemoryFormat.OBJECT;
+    }
+
+    void start(List<ShardPool> shards) {
+        log.info("The maps of this member (docs/guides/map-settings.md):{}", MapReport.table(settings.ofStart(), grid));
+        if (hasPlainMaps()) {
+            member.repeat(this::compareLifetimes, Duration.ofSeconds(1));
+        }
+        grid.tables().stream()
+                .filter(MapPatterns::yields)
+                .forEach(all -> member.repeat(
+                        new UnservedRows(grid, settings, new SharedTable(all.schema()), shards),
+                        Duration.ofSeconds(1)));
+    }
+
+    /** This only warns, because members differ during a rolling change. */
+    private void compareLifetimes() {
+        Set<Member> members = member.hazelcast().getCluster().getMembers();
+        for (Member other : members) {
+            List<String> differences =
+                    compared.contains(other) ? List.of() : agreement.otherLifetimes(other.getAttributes());
+            if (!differences.isEmpty()) {
+                log.warn(
+                        "The member {} configures other lifetimes: {}. Each write gets the lifetime of the member that owns its key. Unless this is a rolling change, give all members the same map settings",
+                        GridMembers.text(other.getAddress()),
+                        String.join("; ", differences));
+            }
+        }
+        compared = members;
+    }
+
+    private void report(String map) {
+        GridMapConfig declaration = grid.map(map).orElse(null);
+        if (declaration != null && !declaration.isPlain()) {
+            warnOfIgnoredSettings(declaration);
+            return;
+        }
+        MapConfig entry = settings.given(map);
+        if (!map.startsWith("__")
+                && !entry.getName().equals(GivenSettings.DEFAULT)
+                && !entriesOfStart.contains(entry.getName())) {
+            log.info("A map was configured at run time:{}", MapReport.of(map, entry, grid));
+        }
     }
 
     /** Hazelcast does not tell the application that its settings are ignored. */
-    void wired(GridMapConfig map) {
-        if (!map.isPlain() && settings.added(map.name()) != null) {
+    private void warnOfIgnoredSettings(GridMapConfig map) {
+        MapConfig entry = settings.given(map.name());
+        boolean added = settings.wasAdded(entry.getName());
+        boolean ignored =
+                MapAdditions.areMadeAtLookup(grid) && (added || entry.getName().equals(GivenSettings.DEFAULT));
+        if (ignored && GivenSettings.hasLifetime(entry)) {
             log.warn(
-                    "The settings that were added at run time for map {} have no effect, because {} writes it through.",
+                    "Map {} has {} from {}, which will not end its rows. To let it end them, set semantics: plain in throughline.yaml",
+                    map.name(),
+                    GivenSettings.lifetime(entry),
+                    added ? "addMapConfig" : "the entry default");
+        } else if (ignored && added) {
+            log.warn(
+                    "The settings that were added at run time for map {} have no effect, because {} has semantics: cache. Put them into hazelcast.yaml, or set semantics: plain",
                     map.name(),
                     map.setting());
         }

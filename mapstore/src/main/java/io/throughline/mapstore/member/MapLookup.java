@@ -18,11 +18,13 @@ final class MapLookup implements ConfigHooks.Lookup {
 
     private final MapConfigs settings;
     private final GridConfig grid;
+    private final LateSettings late;
 
     /** Hazelcast notes a member's query caches in their map's entry, so this one must last. */
     private final MapConfig ofUnnamedCaches = GivenSettings.blank(GivenSettings.DEFAULT);
 
-    MapLookup(MapConfigs settings, GridConfig grid) {
+    MapLookup(MapConfigs settings, GridConfig grid, LateSettings late) {
+        this.late = late;
         this.settings = settings;
         this.grid = grid;
     }
@@ -30,7 +32,10 @@ final class MapLookup implements ConfigHooks.Lookup {
     /** A map that exists stays what it is. */
     Optional<String> whyInMemory(String map) {
         MapConfig inForce = settings.inForce(map);
-        return GivenSettings.whyInMemory(inForce == null ? settings.given(map) : inForce);
+        if (inForce != null) {
+            return GivenSettings.whyInMemory(inForce);
+        }
+        return late.staysStored(map) ? Optional.empty() : GivenSettings.whyInMemory(settings.given(map));
     }
 
     @Override

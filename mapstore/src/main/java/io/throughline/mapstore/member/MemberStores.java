@@ -16,6 +16,7 @@ import io.throughline.mapstore.feature.interceptors.InterceptedMaps;
 import io.throughline.mapstore.feature.inventory.MemberInventory;
 import io.throughline.mapstore.feature.loading.Loading;
 import io.throughline.mapstore.feature.nearcache.NearCacheSupport;
+import io.throughline.mapstore.feature.objects.ReadableObjects;
 import io.throughline.mapstore.feature.objects.StoredObjects;
 import io.throughline.mapstore.feature.refresh.Refreshing;
 import io.throughline.mapstore.feature.wholemap.StoredCalls;
@@ -50,7 +51,7 @@ public final class MemberStores implements AutoCloseable {
     private final HazelcastInstance hazelcast;
     private final GridConfig config;
     private final GridMembers gridMembers;
-    private final ConfiguredMaps configured;
+
     private final MemberCore core;
     private final ChangeFeeds feeds;
     private final Loading loads;
@@ -79,9 +80,10 @@ public final class MemberStores implements AutoCloseable {
         // These three may refuse the start, so they come before the core starts its threads.
         Feature objects = StoredObjects.open(member, config, pools);
         Patches patches = new Patches(member, config);
-        this.configured = new ConfiguredMaps(member, config);
-        configured.install(patches);
+
         this.gridMembers = new GridMembers(gridId, pools);
+        ConfiguredMaps configured = new ConfiguredMaps(member, config);
+        configured.install(patches, gridMembers);
         patches.guardJoins(gridMembers);
         this.core = new MemberCore(member, tables, patches, shardMap, shards, meters, whenFenced);
         HeapGuard heap = new HeapGuard(core);
@@ -92,6 +94,7 @@ public final class MemberStores implements AutoCloseable {
                 heap,
                 feeds,
                 loads,
+                new ReadableObjects(member),
                 new RowExpiry(core),
                 new Refreshing(member),
                 new StoredCalls(core),
@@ -104,6 +107,7 @@ public final class MemberStores implements AutoCloseable {
                 config.attempts().tombstoneRetention(),
                 () -> member.isJoined() && core.membership().isMaster());
         open(member);
+        configured.start(pools);
         this.memoryOnly = MemoryOnlyMaps.watch(member, config, meters);
     }
 
@@ -136,7 +140,7 @@ public final class MemberStores implements AutoCloseable {
         GridMapConfig mapConfig = config.map(map)
                 .orElseThrow(() -> new RefusedException(
                         ErrorCode.MAP_UNDECLARED, "nothing was stored, as " + config.missing(map), null));
-        configured.wired(mapConfig);
+
         return new MapWiring(core, core.tables().follow(mapConfig), features);
     }
 

@@ -130,10 +130,13 @@ final class MapSettings {
         }
     }
 
-    private void judgePartitioning(GridMapConfig formats) {
-        boolean strategy = map.getPartitioningStrategyConfig() != null
+    static boolean hasStrategy(MapConfig map) {
+        return map.getPartitioningStrategyConfig() != null
                 || !map.getPartitioningAttributeConfigs().isEmpty();
-        if (strategy && !formats.hasSerializedKeys()) {
+    }
+
+    private void judgePartitioning(GridMapConfig formats) {
+        if (hasStrategy(map) && !formats.hasSerializedKeys()) {
             refuse(
                     "partition-strategy",
                     "set",

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,11 +40,25 @@ public final class GridMembers {
 
     private final String grid;
     private final List<ShardPool> shards;
+    private final Map<String, String> attributes = new ConcurrentHashMap<>();
+    private final List<Function<Map<String, String>, Optional<String>>> objections = new CopyOnWriteArrayList<>();
     private final List<BiConsumer<String, String>> refusalListeners = new CopyOnWriteArrayList<>();
 
     public GridMembers(UUID gridId, List<ShardPool> shards) {
         this.grid = gridId.toString();
         this.shards = List.copyOf(shards);
+        attributes.put(ATTRIBUTE, grid);
+    }
+
+    /**
+     * Adds something on which the members of this grid must agree. To be called before the member joins.
+     *
+     * @param own the attributes in which this member shows it
+     * @param objection tells why a member with the given attributes may not join
+     */
+    public void requireAgreement(Map<String, String> own, Function<Map<String, String>, Optional<String>> objection) {
+        attributes.putAll(own);
+        objections.add(objection);
     }
 
     /** A member that asks to join. */
@@ -50,7 +66,7 @@ public final class GridMembers {
 
     /** The member attributes by which a member shows that it belongs to this grid. */
     public Map<String, String> attributes() {
-        return Map.of(ATTRIBUTE, grid);
+        return Map.copyOf(attributes);
     }
 
     public static boolean namesItsGrid(Member member) {
@@ -77,10 +93,14 @@ public final class GridMembers {
      */
     public @Nullable String refusal(Applicant request, Collection<Member> present) {
         String other = request.attributes().get(ATTRIBUTE);
-        if (grid.equals(other)) {
-            return null;
-        }
         String who = "member " + text(request.address()) + " may not join: ";
+        if (grid.equals(other)) {
+            return objections.stream()
+                    .flatMap(objection -> objection.apply(request.attributes()).stream())
+                    .findFirst()
+                    .map(who::concat)
+                    .orElse(null);
+        }
         if (other != null) {
             return who + "its shards are those of grid " + other + ", and this cluster's those of grid " + grid
                     + ". Correct join in its hazelcast.yaml, or shards in its throughline.yaml; a cluster-name of its own keeps a"

@@ -15,6 +15,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.proxy.NearCachedMapProxyImpl;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.internal.Serialized;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,15 @@ public interface CacheReader {
     CompletableFuture<Object> get(Object key);
 
     static CacheReader of(HazelcastInstance hazelcast, IMap<Object, Object> map) {
-        // A member with a Near Cache reads through NearCopies.
+        if (map instanceof NearCachedMapProxyImpl<Object, Object> member) {
+            CacheReader owners = ofSerialized(hazelcast, map.getName());
+            return key -> owners.get(key)
+                    .thenApplyAsync(
+                            value -> value == null
+                                    ? null
+                                    : member.getNodeEngine().toObject(Serialization.forHazelcast(value)),
+                            Runnable::run);
+        }
         if (hazelcast instanceof HazelcastClientProxy proxy && map instanceof NearCachedClientMapProxy) {
             HazelcastClientInstanceImpl client = proxy.client;
             return key -> fromOwner(client, map.getName(), key);

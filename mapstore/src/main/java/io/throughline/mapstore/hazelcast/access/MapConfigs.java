@@ -2,12 +2,14 @@ package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
-import com.hazelcast.internal.dynamicconfig.ConfigurationService;
+import com.hazelcast.internal.dynamicconfig.ClusterWideConfigurationService;
+import com.hazelcast.internal.dynamicconfig.ConfigCheckMode;
 import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a member's maps as Hazelcast holds them. It still answers while the member shuts down. Thread-safe. */
@@ -15,7 +17,7 @@ public final class MapConfigs {
 
     private final NodeEngineImpl engine;
     private final MapServiceContext maps;
-    private final ConfigurationService added;
+    private final ClusterWideConfigurationService added;
 
     public MapConfigs(MemberInternals member) {
         this.engine = member.engine();
@@ -43,5 +45,29 @@ public final class MapConfigs {
     public @Nullable MapConfig inForce(String map) {
         MapContainer created = maps.getExistingMapContainer(map);
         return created == null ? null : created.getMapConfig();
+    }
+
+    /** Tells whether an entry of exactly this name was added at run time. */
+    public boolean wasAdded(String name) {
+        return added.getMapConfigs().containsKey(name);
+    }
+
+    /** Adds an entry on this member at once, and on the others soon. Members that join later get it before any partition. */
+    public void add(MapConfig entry) {
+        added.registerConfigLocally(entry, ConfigCheckMode.SILENT);
+        var unused = added.broadcastConfigAsync(entry);
+    }
+
+    public Set<String> createdMaps() {
+        return Set.copyOf(maps.getMapContainers().keySet());
+    }
+
+    public boolean hasListeners(String map) {
+        return engine.getEventService().hasEventRegistration(MapService.SERVICE_NAME, map);
+    }
+
+    /** Takes a map out of this member's memory, so that its next use looks its settings up again. Its rows stay. */
+    public void forget(String map) {
+        maps.destroyMap(map);
     }
 }

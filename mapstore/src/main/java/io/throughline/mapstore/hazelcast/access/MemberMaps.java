@@ -2,7 +2,6 @@ package io.throughline.mapstore.hazelcast.access;
 
 import com.hazelcast.client.Client;
 import com.hazelcast.core.EntryEventType;
-import com.hazelcast.internal.dynamicconfig.ConfigurationService;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.LocalMapStats;
 import com.hazelcast.map.impl.EventListenerFilter;
@@ -69,15 +68,6 @@ public final class MemberMaps {
     /** Returns this member's statistics of a map. Unlike {@code getMap}, it does not create the map on the whole cluster. */
     public LocalMapStats statistics(String map) {
         return context().getLocalMapStatsProvider().createLocalMapStats(map);
-    }
-
-    /**
-     * Returns whether an application has added settings for this map at run time. A member that shuts down creates each near-cached map
-     * once more, when its services are gone already (5.7.0, {@code MapService.onDeregister}).
-     */
-    public boolean hasDynamicSettings(String map) {
-        ConfigurationService settings = engine.getServiceOrNull(ConfigurationService.SERVICE_NAME);
-        return settings != null && settings.findMapConfig(map) != null;
     }
 
     /** Hazelcast's estimate for the entries and backup copies of all maps on this member. */

@@ -64,7 +64,11 @@ public final class NearCopies {
                     client.client.getProxyManager().getContext().getNearCacheManager(MapService.SERVICE_NAME));
         }
         if (map instanceof NearCachedMapProxyImpl<Object, Object> proxy) {
-            check(name, hazelcast.getConfig().findMapConfig(name).getNearCacheConfig(), overlay);
+            NearCacheConfig settings = hazelcast.getConfig().findMapConfig(name).getNearCacheConfig();
+            if (!NearCacheRules.faults(settings).isEmpty()) {
+                return null; // Only a plain map can have these settings, and they are meant for the application's IMap.
+            }
+            check(name, settings, overlay);
             return new NearCopies(
                     hazelcast, name, proxy.getService().getMapServiceContext().getMapNearCacheManager());
         }

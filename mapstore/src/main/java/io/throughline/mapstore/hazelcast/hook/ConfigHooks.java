@@ -1,16 +1,19 @@
 package io.throughline.mapstore.hazelcast.hook;
 
 import com.hazelcast.config.MapConfig;
+import com.hazelcast.core.DistributedObject;
 import com.hazelcast.internal.dynamicconfig.ClusterWideConfigurationService;
 import com.hazelcast.internal.dynamicconfig.DynamicConfigListener;
 import com.hazelcast.internal.dynamicconfig.DynamicConfigurationAwareConfig;
 import com.hazelcast.internal.dynamicconfig.search.ConfigSearch;
 import com.hazelcast.internal.dynamicconfig.search.ConfigSupplier;
 import com.hazelcast.internal.dynamicconfig.search.Searcher;
+import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -81,5 +84,28 @@ public final class ConfigHooks {
                                 throw e.getCause();
                             }
                         }));
+    }
+
+    /** Calls a listener with the name of each map that this member creates. */
+    public static void onCreated(MapHooks maps, Consumer<String> listener) throws ReflectiveOperationException {
+        maps.onNewMap(map -> listener.accept(map.getName()));
+    }
+
+    /** Reports the maps that a program opens or destroys anywhere in the cluster. A member creates a map only at its first operation. */
+    public static void onOpened(MapHooks maps, Consumer<String> opened, Consumer<String> destroyed)
+            throws ReflectiveOperationException {
+        maps.wrapProxies(next -> new RemoteService() {
+            @Override
+            public DistributedObject createDistributedObject(String name, UUID source, boolean local) {
+                opened.accept(name);
+                return next.createDistributedObject(name, source, local);
+            }
+
+            @Override
+            public void destroyDistributedObject(String name, boolean local) {
+                next.destroyDistributedObject(name, local);
+                destroyed.accept(name);
+            }
+        });
     }
 }

@@ -19,6 +19,7 @@ import com.hazelcast.map.impl.operation.MapOperationProviders;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,28 @@ public final class MapHooks {
                 context.getClass(), "mapConstructor", context, earlier -> name -> {
                     MapContainer map = earlier.createNew(name);
                     listener.accept(map);
+                    return map;
+                });
+    }
+
+    /**
+     * Gives the entry processors of some maps a copy of an object in memory. Otherwise a change whose store fails would stay there. This
+     * must come before {@link #onNewMap}, because it creates those maps itself.
+     */
+    public void cloneForProcessors(Predicate<String> maps) throws ReflectiveOperationException {
+        PrivateFields.<ConstructorFunction<String, MapContainer>>wrap(
+                context.getClass(), "mapConstructor", context, hazelcasts -> name -> {
+                    if (!maps.test(name)) {
+                        return hazelcasts.createNew(name);
+                    }
+                    MapContainer map =
+                            new MapContainerImpl(name, context.getNodeEngine().getConfig(), context) {
+                                @Override
+                                public boolean shouldCloneOnEntryProcessing(int partition) {
+                                    return true;
+                                }
+                            };
+                    map.init();
                     return map;
                 });
     }

@@ -1,0 +1,391 @@
+package io.throughline.mapstore.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import com.hazelcast.config.CacheDeserializedValues;
+import com.hazelcast.config.Config;
+import com.hazelcast.config.EntryListenerConfig;
+import com.hazelcast.config.EvictionPolicy;
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.config.IndexConfig;
+import com.hazelcast.config.IndexType;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.config.MapStoreConfig;
+import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.config.PartitioningStrategyConfig;
+import com.hazelcast.config.QueueConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.MapStoreAdapter;
+import com.hazelcast.map.listener.EntryAddedListener;
+import com.hazelcast.partition.strategy.StringPartitioningStrategy;
+import com.hazelcast.query.Predicates;
+import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.admin.MapStorage;
+import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.CacheReader;
+import io.throughline.mapstore.hazelcast.access.NearCopies;
+import java.io.InvalidObjectException;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/** An application's own map settings, in a drop-in grid that also has maps with semantics: cache. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class ConfiguredMapsTest {
+
+    private static final String MAPS = """
+              "cached-*": {value-format: text}
+              named-bounded: {value-format: text, semantics: plain}
+              "*": {key-format: any, value-format: any, semantics: plain, schema: app, max-value-bytes: 1000}
+            excluded-maps: [scratch]
+            """;
+
+    private final Logger log = (Logger) LoggerFactory.getLogger(ConfiguredMaps.class.getPackageName());
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final List<Object> heard = new CopyOnWriteArrayList<>();
+    private final List<Object> ownStore = new CopyOnWriteArrayList<>();
+    private Consumer<Config> ofNextMember = config -> {};
+    private EmbeddedGrid grid;
+    private HazelcastInstance member;
+    private HazelcastInstance client;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                lines.add(event.getFormattedMessage());
+            }
+        };
+        appender.start();
+        log.addAppender(appender);
+        log.setLevel(Level.INFO);
+        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS, this::configure);
+        member = grid.member(0);
+        client = grid.newClient();
+    }
+
+    private void configure(Config config) {
+        EntryAddedListener<Object, Object> listener = event -> heard.add(event.getKey());
+        config.addMapConfig(new MapConfig("default").setTimeToLiveSeconds(3_600))
+                .addMapConfig(new MapConfig("*-short").setTimeToLiveSeconds(3))
+                .addMapConfig(new MapConfig("cached-silent"))
+                .addMapConfig(indexed())
+                .addMapConfig(bounded("bounded"))
+                .addMapConfig(bounded("named-bounded"))
+                .addMapConfig(new MapConfig("own")
+                        .setMapStoreConfig(new MapStoreConfig().setImplementation(new MapStoreAdapter<>() {
+                            @Override
+                            public void store(Object key, Object value) {
+                                ownStore.add(key);
+                            }
+                        })))
+                .addMapConfig(new MapConfig("objects").setInMemoryFormat(InMemoryFormat.OBJECT))
+                .addMapConfig(new MapConfig("tuned")
+                        .setBackupCount(0)
+                        .setNearCacheConfig(new NearCacheConfig().setCacheLocalEntries(true))
+                        .setCacheDeserializedValues(CacheDeserializedValues.ALWAYS)
+                        .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()))
+                        .addEntryListenerConfig(new EntryListenerConfig(listener, false, false)))
+                .addQueueConfig(new QueueConfig("cached-*").setMaxSize(7));
+        ofNextMember.accept(config);
+    }
+
+    @AfterAll
+    void stop() {
+        log.detachAndStopAllAppenders();
+        log.setLevel(null);
+        client.shutdown();
+        grid.close();
+    }
+
+    private static MapConfig indexed() {
+        return new MapConfig("indexed").addIndexConfig(new IndexConfig(IndexType.HASH, "this"));
+    }
+
+    private static MapConfig bounded(String name) {
+        MapConfig map = new MapConfig(name);
+        map.getEvictionConfig().setEvictionPolicy(EvictionPolicy.LRU).setSize(1_000);
+        return map;
+    }
+
+    private static GridConfig configOf(HazelcastInstance member) {
+        return Throughline.of(member).orElseThrow().config();
+    }
+
+    private long sum(String expression, String map) {
+        return grid.database()
+                .sum("SELECT coalesce(sum(" + expression + "), 0) FROM app.entries WHERE value IS NOT NULL AND map = '"
+                        + map + "'");
+    }
+
+    private void execute(String sql) {
+        List.of("shard-1", "shard-2").forEach(shard -> grid.database().execute(shard, sql));
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofMinutes(1));
+    }
+
+    private void awaitLine(String text) {
+        soon().untilAsserted(() -> assertThat(lines).anyMatch(line -> line.contains(text)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other, true, 3600",
+        "other@eu, true, 3600",
+        "default, true, 3600",
+        "indexed, true, 0",
+        "a-short, true, 3",
+        "named-bounded, true, 0",
+        "kv, true, 5",
+        "cached-1, true, 5",
+        "cached-silent, true, 5",
+        "cached-short, true, 3",
+        "scratch, false, 3600",
+        "__mc.config, false, 3600",
+        "bounded, false, 0",
+        "bounded@eu, false, 0",
+        "own, false, 0"
+    })
+    void hazelcast_gives_our_store_to_exactly_the_stored_maps(String map, boolean stored, int seconds) {
+        MapConfig found = member.getConfig().findMapConfig(map);
+
+        assertThat(found.getMapStoreConfig().getFactoryClassName() != null).isEqualTo(stored);
+        assertThat(configOf(member).storedMaps().test(map)).isEqualTo(stored);
+        assertThat(found.getTimeToLiveSeconds()).isEqualTo(seconds);
+    }
+
+    @Test
+    void a_map_that_is_named_like_a_pattern_is_refused_and_queues_keep_their_settings() {
+        assertThatThrownBy(() -> client.getMap("*-short").set("k", "v")).hasMessageContaining("MAP_UNDECLARED");
+        assertThat(member.getConfig().findQueueConfig("cached-1").getMaxSize()).isEqualTo(7);
+    }
+
+    @Test
+    void rows_get_the_lifetime_of_the_default_and_of_settings_that_are_added_repeatedly() {
+        for (HazelcastInstance caller : List.of(client, member, client)) {
+            caller.getConfig().addMapConfig(new MapConfig("added-*").setTimeToLiveSeconds(7_200));
+            caller.getMap("added-1").set("k", "v");
+        }
+        member.getConfig().addMapConfig(indexed());
+        member.getConfig().getMapConfig("edited").setTimeToLiveSeconds(9_000);
+        List.of("default", "unnamed", "edited")
+                .forEach(map -> client.getMap(map).set("k", "v"));
+
+        assertThat(Stream.of("added-1", "default", "unnamed", "edited").map(map -> sum("ttl_ms / 1000", map)))
+                .containsExactly(7_200L, 3_600L, 3_600L, 9_000L);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("added-1"))
+                .singleElement()
+                .asString()
+                .contains("a time to live of 7200 s");
+    }
+
+    @Test
+    void settings_apply_although_the_purge_has_created_the_map_before() {
+        client.getMap("before-restart").set("expired", "v");
+        client.getMap("before-restart").set("kept", "v", 0, TimeUnit.SECONDS);
+        execute(
+                "UPDATE app.entries SET map = 'restarted', expires_at = expires_at - interval '1 day' WHERE map = 'before-restart'");
+        soon().until(() -> sum("1", "restarted") == 1);
+
+        client.getConfig().addMapConfig(new MapConfig("restarted").setTimeToLiveSeconds(7_200));
+        client.getMap("restarted").set("new", "v");
+
+        assertThat(sum("ttl_ms / 1000", "restarted")).isEqualTo(7_200);
+        assertThat(client.getMap("restarted").keySet()).containsOnly("kept", "new");
+    }
+
+    @Test
+    void listeners_indexes_near_caches_and_strategies_work() {
+        IMap<String, String> tuned = member.getMap("tuned");
+        tuned.set("a@one", "1");
+        tuned.set("b@one", "2");
+        client.getMap("indexed").set("k", "v");
+
+        assertThat(sum("partition", "tuned"))
+                .isEqualTo(2L * member.getPartitionService().getPartition("one").getPartitionId());
+        assertThat(client.getMap("indexed").keySet(Predicates.equal("this", "v")))
+                .containsExactly("k");
+        soon().until(() -> "1".equals(tuned.get("a@one"))
+                && tuned.getLocalMapStats().getNearCacheStats().getHits() > 0);
+        soon().untilAsserted(() -> assertThat(heard).contains("a@one", "b@one"));
+    }
+
+    @Test
+    void a_resilient_map_reads_past_a_near_cache_with_the_applications_settings() {
+        IMap<Object, Object> tuned = member.getMap("tuned@resilient");
+        tuned.set("k", "v");
+
+        assertThat(NearCopies.of(member, tuned, Duration.ofSeconds(5))).isNull();
+        assertThat(CacheReader.of(member, tuned).get("k").join()).isEqualTo("v");
+        assertThat(tuned.getLocalMapStats().getNearCacheStats().getMisses()).isZero();
+    }
+
+    private static final class Unreadable implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        private Object readResolve() throws InvalidObjectException {
+            throw new InvalidObjectException("not here");
+        }
+    }
+
+    @Test
+    void an_object_that_the_member_cannot_read_gets_no_row() {
+        IMap<String, Object> objects = client.getMap("objects@unreadable");
+
+        assertThatThrownBy(() -> objects.set("k", new Unreadable())).hasMessageContainingAll("VALUE_TYPE", "not here");
+        assertThatThrownBy(() -> objects.putAll(Map.of("k", new Unreadable()))).hasMessageContaining("not here");
+        assertThat(sum("1", objects.getName())).isZero();
+    }
+
+    private record Append(String text) implements EntryProcessor<String, List<String>, Boolean> {
+        @Override
+        public Boolean process(Map.Entry<String, List<String>> entry) {
+            entry.getValue().add(text);
+            entry.setValue(entry.getValue());
+            return true;
+        }
+    }
+
+    @Test
+    void a_refused_change_of_an_object_does_not_stay_in_memory() {
+        IMap<String, List<String>> objects = client.getMap("objects");
+        Append tooLong = new Append("x".repeat(2_000));
+        objects.set("k", new ArrayList<>());
+        objects.executeOnKey("k", new Append("stored"));
+
+        for (Runnable call : List.<Runnable>of(
+                () -> objects.executeOnKey("k", tooLong),
+                () -> objects.executeOnKeys(Set.of("k"), tooLong),
+                () -> objects.executeOnEntries(tooLong))) {
+            assertThatThrownBy(call::run).hasMessageContaining("VALUE_TOO_LARGE");
+            assertThat(objects.get("k")).containsExactly("stored");
+        }
+    }
+
+    @Test
+    void a_bounded_map_and_one_with_its_own_store_stay_in_memory_and_say_so() {
+        client.getConfig().addMapConfig(bounded("bounded-later"));
+        AttemptEnvelope resilient = new AttemptEnvelope(new Attempt(System.currentTimeMillis() + 30_000, 1), "v");
+        for (String name : List.of("bounded", "bounded-later", "own")) {
+            IMap<String, Object> map = client.getMap(name);
+            map.set("k", "v");
+
+            assertThat(map.values()).containsExactly("v");
+            assertThat(sum("1", name)).isZero();
+            assertThatThrownBy(() -> map.set("k", resilient))
+                    .hasMessageContainingAll("[REFUSED ENVELOPE_INVALID]", "stays in memory");
+            assertThat(whyNotStored(name)).get().asString().contains("stays in memory");
+        }
+        assertThat(ownStore).containsExactly("k");
+        assertThat(whyNotStored("other")).isEmpty();
+    }
+
+    private Optional<String> whyNotStored(String map) {
+        return MapStorage.whyNotStored(
+                client, grid.database().config(grid.database().yaml() + MAPS), map);
+    }
+
+    @Test
+    void the_rows_of_a_map_that_now_stays_in_memory_are_reported_and_kept() {
+        client.getMap("once-stored").set("k", "v");
+        execute("UPDATE app.entries SET map = 'bounded@old' WHERE map = 'once-stored'");
+
+        assertThat(client.getMap("bounded@old").get("k")).isNull();
+
+        awaitLine("has rows that no member reads: map 'bounded@old'");
+        assertThat(sum("1", "bounded@old")).isOne();
+    }
+
+    @Test
+    void a_cache_says_once_that_a_lifetime_will_not_end_its_rows() {
+        client.getConfig().addMapConfig(new MapConfig("cached-added").setTimeToLiveSeconds(60));
+        for (String map : List.of("cached-added", "cached-unnamed")) {
+            client.getMap(map).putAll(Map.of("a", "1", "b", "2"));
+
+            assertThat(lines)
+                    .filteredOn(line -> line.contains(map))
+                    .singleElement()
+                    .asString()
+                    .contains("will not end its rows", "semantics: plain");
+        }
+    }
+
+    @Test
+    void the_start_logs_one_table() {
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("The maps of"))
+                .first()
+                .asString()
+                .containsPattern("indexed +plain .* Queries scan the table")
+                .containsPattern("named-bounded +plain .* bounds memory")
+                .containsPattern(" bounded +no .* an eviction policy")
+                .containsPattern("own +no .* a store or loader")
+                .containsPattern("without an entry. +plain .* 3600 s")
+                .containsPattern("kv +cache");
+    }
+
+    @Test
+    void a_member_that_joins_later_stores_the_same_maps_or_is_refused() {
+        client.getConfig()
+                .addMapConfig(new MapConfig("joined-timed").setMaxIdleSeconds(60))
+                .addMapConfig(bounded("joined-bounded"));
+        client.getMap("joined-late").set("k", "v");
+        client.getConfig().addMapConfig(bounded("joined-late"));
+        ofNextMember = config -> config.addMapConfig(bounded("carts"));
+        assertThatThrownBy(grid::join)
+                .hasMessageContaining("map 'carts' stays in memory on it, but not in the cluster");
+
+        ofNextMember = config -> config.getMapConfigs().remove("default");
+        HazelcastInstance second = grid.join();
+        try {
+            grid.awaitSafe();
+            assertThat(second.getConfig().findMapConfig("joined-timed").getMaxIdleSeconds())
+                    .isEqualTo(60);
+            assertThat(configOf(second).map("joined-bounded")).isEmpty();
+            assertThat(configOf(second).map("joined-late")).isPresent();
+            second.getConfig().getMapConfig("looked-at");
+            assertThat(Stream.of("other", "looked-at").map(second.getConfig()::findMapConfig))
+                    .allMatch(map -> map.getBackupCount() == 2 && map.getTimeToLiveSeconds() == 0);
+            awaitLine("has a time to live of 3600 s here, and no lifetime there");
+        } finally {
+            grid.shutDown(second);
+        }
+    }
+}
