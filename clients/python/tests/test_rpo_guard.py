@@ -52,10 +52,10 @@ class Replication:
     def restore(self) -> None:
         self.set(self._names)
 
-    def await_waiting_commits(self, application: str = "throughline client") -> None:
+    def await_waiting_commits(self, application: str = "throughline resilient client") -> None:
         _await(lambda: self._waiting(application))
 
-    def cancel_waiting_commits(self, application: str = "throughline client") -> None:
+    def cancel_waiting_commits(self, application: str = "throughline resilient client") -> None:
         for pid in self._waiting(application):
             self._superuser.execute("SELECT pg_cancel_backend(%s)", (pid,))
 

@@ -14,6 +14,7 @@ maps:
   objects: {key-format: any, value-format: any, max-value-bytes: 10000}
   customers: {key-format: any, value-format: any}
   codes: {value-format: text, entry-ttl: row}
+  plain_rows: {value-format: text, semantics: plain}
   "scanned-*": {value-format: text, whole-map-calls: stored}
   "orders-*": {key-format: long, value-format: text}
   # The table of undeclared-maps: store, which this grid cannot have because other tests need a refusal.

@@ -107,7 +107,7 @@ def conninfo(settings: Settings, host: Host) -> str:
         "user": settings.user,
         "password": settings.password.current(),
         "target_session_attrs": "any",
-        "application_name": "throughline client",
+        "application_name": "throughline resilient client",
         "sslmode": settings.tls,
         **({"sslrootcert": settings.root_certificate} if settings.root_certificate else {}),
         # Passing libpq's default would override a stricter PGCHANNELBINDING.

@@ -15,6 +15,9 @@ from throughline.settings import Settings
 
 _PAUSE_SECONDS = 0.5
 
+# This row is no shard. It keeps earlier releases from starting, because their evictions would delete rows.
+_PLAIN_NOTICE = "(this grid has plain maps, so it needs Throughline 0.3.0 or later)"
+
 
 def owners_of_partitions(settings: Settings) -> Dict[int, str]:
     """Asks one shard after the other, for connections.start-timeout. Raises SettingsError."""
@@ -42,7 +45,7 @@ def _ask(settings: Settings, shard: str) -> Dict[str, Sequence[int]]:
     with connection:
         refuse_unless_session(connection, conninfo(settings, at))
         refuse_other_formats(connection, settings)
-        return dict(connection.execute(statements.SHARD_MAP).fetchall())
+        return {name: owned for name, owned in connection.execute(statements.SHARD_MAP) if name != _PLAIN_NOTICE}
 
 
 def _checked(settings: Settings, partitions: Dict[str, Sequence[int]]) -> Dict[int, str]:

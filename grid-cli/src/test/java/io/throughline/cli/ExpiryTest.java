@@ -3,6 +3,9 @@ package io.throughline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import io.throughline.cli.audit.Repairs;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
@@ -43,6 +46,7 @@ class ExpiryTest {
     private static final String SETTINGS = """
             maps:
               kv: {value-format: text}
+              audited: {value-format: text, semantics: plain}
               "codes-*": {value-format: text, entry-ttl: row, schema: codes}
             """;
 
@@ -203,7 +207,17 @@ class ExpiryTest {
         Path settings = remote.folder().resolve("throughline.yaml");
         Files.writeString(
                 settings,
-                Files.readString(settings).replace("entry-ttl: row, ", "").replace("kv: {", "kv: {entry-ttl: row, "));
+                Files.readString(settings)
+                        .replace("entry-ttl: row, ", "")
+                        .replace("semantics: plain", "entry-ttl: row")
+                        .replace("kv: {", "kv: {entry-ttl: row, "));
+        assertThat(remote.grid(
+                                "export",
+                                "audited",
+                                grid.newFile("expiry-plain.ndjson").toString())
+                        .expect(ExitCode.FAILED)
+                        .err())
+                .contains("Use the same semantics as the members");
         String file = file("remote.csv", "key,value,expires_at\nremote,1," + tomorrow + "\n");
 
         for (String command : List.of(
@@ -221,5 +235,21 @@ class ExpiryTest {
         setExpiry("codes-audit", "a", Instant.EPOCH);
 
         done("audit", "--map", "codes-audit");
+    }
+
+    @Test
+    void a_repair_keeps_the_row_of_a_plain_map() throws SQLException {
+        HazelcastInstance client = running.connect();
+        try {
+            IMap<String, String> map = client.getMap("audited");
+            map.set("a", "old");
+            sql("UPDATE audited.entries SET value = 'new' RETURNING key");
+            Repairs.dropCopy(client, running.table("audited"), "a");
+            assertThat(map.get("a")).isEqualTo("new");
+        } finally {
+            client.shutdown();
+        }
+        done("audit", "--map", "audited", "--repair");
+        assertThat(sql("SELECT value FROM audited.entries")).containsExactly("new");
     }
 }

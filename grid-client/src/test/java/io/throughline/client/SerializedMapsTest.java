@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.core.Hazelcast;
@@ -161,6 +162,7 @@ class SerializedMapsTest {
                           routed: {key-format: any, value-format: any}
                           intercepted: {value-format: any}
                           destroyed: {value-format: text}
+                          plain: {value-format: any, semantics: plain}
                           near: {key-format: any, value-format: any}
                           customers:
                             table: customers
@@ -195,6 +197,7 @@ class SerializedMapsTest {
                 .setProperty("hazelcast.wait.seconds.before.join", "0");
         config.getNetworkConfig().setPort(0).getInterfaces().setEnabled(true).addInterface("127.0.0.1");
         config.getNetworkConfig().getJoin().getAutoDetectionConfig().setEnabled(false);
+        config.addMapConfig(new MapConfig("plain").setTimeToLiveSeconds(7_200));
         config.getMapConfig("routed")
                 .setTimeToLiveSeconds(5)
                 .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()));
@@ -418,6 +421,49 @@ class SerializedMapsTest {
             doomed.getLifecycleService().terminate();
             await().atMost(Duration.ofSeconds(60)).until(member.getPartitionService()::isClusterSafe);
         }
+    }
+
+    @Test
+    void conditional_writes_keep_the_row_of_a_plain_map() {
+        ResilientMap<String> map = grid.map("plain");
+        IMap<String, String> stock = client.getMap("plain");
+        assertThat(map.putIfAbsent("decided", "first").applied()).isTrue();
+        assertThat(stock.get("decided")).isEqualTo("first");
+        assertThat(map.replace("decided", "first", "second").applied()).isTrue();
+        assertThat(stock.get("decided")).isEqualTo("second");
+
+        String interceptor = member.getMap("plain").addInterceptor(new Negating());
+        try {
+            assertThat(map.putIfAbsent("decided", "other")).isEqualTo(new Decision<>(false, "second"));
+        } finally {
+            member.getMap("plain").removeInterceptor(interceptor);
+        }
+    }
+
+    @Test
+    void a_fallback_on_a_plain_map_outlasts_the_overlay_and_gets_the_lifetime_of_its_map() throws IOException {
+        Path hasty = Files.writeString(
+                settings.resolveSibling("hasty.yaml"),
+                Files.readString(settings).replace("cache-timeout: 10s, overlay: 15s", "overlay: 1s"));
+        try (ResilientGrid other = ResilientGrid.open(client, hasty, new SimpleMeterRegistry())) {
+            ResilientMap<String> map = other.map("plain");
+            member.getMap("plain").lock("fallen");
+            try {
+                assertThat(map.put("fallen", "direct")).isEqualTo(ServedBy.SHARD);
+            } finally {
+                member.getMap("plain").unlock("fallen");
+            }
+
+            Reading<String> reading = await().atMost(Duration.ofMinutes(2))
+                    .until(() -> map.get("fallen"), read -> read.servedBy() == ServedBy.CACHE);
+            assertThat(reading.value()).isEqualTo("direct");
+        }
+        String lifetime =
+                "SELECT (expires_at - ttl_start)::text FROM plain.entries WHERE key = 'fallen' AND expires_at IS NOT NULL";
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(SHARDS.stream()
+                                .flatMap(shard -> shared.sql(shard, "serialized").<String>column(lifetime).stream()))
+                        .containsExactly("02:00:00"));
     }
 
     private void with(MapInterceptor interceptor, Runnable calls) {

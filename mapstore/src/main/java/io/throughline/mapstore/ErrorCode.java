@@ -64,5 +64,7 @@ public enum ErrorCode {
     /** Another program has changed a row that the write depends on, and the call could not decide again. */
     ROW_CHANGED,
     /** The map's table is missing or does not fit, or a role lacks rights on it. The grid's other maps are not affected. */
-    MAP_OUT_OF_SERVICE
+    MAP_OUT_OF_SERVICE,
+    /** An evict on a plain map may come from a resilient client of release 0.2.0 or earlier, which does not mean to delete the row. */
+    EARLIER_CLIENT
 }

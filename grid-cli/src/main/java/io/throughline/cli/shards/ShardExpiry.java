@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -22,9 +23,16 @@ public final class ShardExpiry {
 
     private ShardExpiry() {}
 
-    /** @throws CommandFailed if the map's {@code entry-ttl} does not match its table, so that expiry times would be lost */
+    /** @throws CommandFailed if the map's {@code semantics} or {@code entry-ttl} does not match its table, so that expiry times would be lost */
     public static void check(Connection connection, Table table) throws SQLException {
         boolean stored = table.hasExpiryColumn(connection);
+        boolean plain = stored && hasLifetimes(connection, table);
+        if (plain != table.has(Trait.PLAIN)) {
+            throw new CommandFailed(
+                    ExitCode.FAILED,
+                    "The table of map '" + table.map() + "' was made for semantics: " + (plain ? "plain" : "cache")
+                            + ", but throughline.yaml says otherwise. Use the same semantics as the members.");
+        }
         if (stored != table.has(Trait.ROW_ENDS)) {
             throw new CommandFailed(
                     ExitCode.FAILED,
@@ -50,6 +58,16 @@ public final class ShardExpiry {
         }
         say.accept("warning: no shard confirms that the map stores expiry times, or tells its time: " + reason);
         return InstantSource.system();
+    }
+
+    private static boolean hasLifetimes(Connection connection, Table table) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(
+                "SELECT FROM pg_attribute WHERE attrelid = ?::regclass AND attname = 'max_idle_ms'")) {
+            statement.setString(1, table.name());
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next();
+            }
+        }
     }
 
     private static Duration ahead(Connection connection) throws SQLException {

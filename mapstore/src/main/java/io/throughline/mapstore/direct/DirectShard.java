@@ -51,8 +51,12 @@ final class DirectShard implements AutoCloseable {
                 CommitGuard.of(config),
                 marks,
                 TimeLimit.within(config.connections().socketTimeout()));
+        // EarlierSessions relies on a name that differs from that of earlier releases.
         ShardConnections connections = new ShardConnections(
-                config.database().name(), config.database().credentials(), config.connections(), "throughline client");
+                config.database().name(),
+                config.database().credentials(),
+                config.connections(),
+                "throughline resilient client");
         this.pool = new ShardPool(
                 shard.name(),
                 new VerifiedPrimary(connections.primaryOf(shard).evenIfReadOnly(), shard.name(), clock, marks),

@@ -9,6 +9,7 @@ import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.feature.earlier.EarlierClients;
 import io.throughline.mapstore.feature.expiry.RowExpiry;
 import io.throughline.mapstore.feature.feed.ChangeFeeds;
 import io.throughline.mapstore.feature.heap.HeapGuard;
@@ -96,6 +97,7 @@ public final class MemberStores implements AutoCloseable {
                 loads,
                 new ReadableObjects(member),
                 new RowExpiry(core),
+                new EarlierClients(core),
                 new Refreshing(member),
                 new StoredCalls(core),
                 new InterceptedMaps(core),

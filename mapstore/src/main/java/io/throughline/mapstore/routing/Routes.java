@@ -22,8 +22,12 @@ import java.util.Set;
  */
 public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) {
 
+    /** The name in a row that is no shard. It keeps earlier releases from starting, and they show it in their error. */
+    public static final String PLAIN_NOTICE = "(this grid has plain maps, so it needs Throughline 0.3.0 or later)";
+
     private static final String QUERY =
-            "SELECT shard, partition_count, partitions FROM throughline.shard_map ORDER BY shard COLLATE \"C\"";
+            "SELECT shard, partition_count, partitions FROM throughline.shard_map WHERE shard <> '" + PLAIN_NOTICE
+                    + "' ORDER BY shard COLLATE \"C\"";
 
     /** @throws SQLException also if the table does not give each partition to exactly one shard */
     public static Routes read(Connection connection, GridConfig config) throws SQLException {
@@ -62,5 +66,13 @@ public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) 
         Set<String> shards = new HashSet<>(shardsOfUserTables.values());
         shards.add(shardMap.shardOf(partition));
         return shards;
+    }
+
+    public static boolean hasPlainNotice(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT FROM throughline.shard_map WHERE shard = '" + PLAIN_NOTICE + "'")) {
+            return row.next();
+        }
     }
 }

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The tables of {@code sql/}, as members use them. */
 final class ExpectedTables {
@@ -67,7 +69,12 @@ final class ExpectedTables {
     }
 
     static TableCheck of(GridMapConfig map) {
-        return new TableCheck(map.schema(), "entries", new EntriesTable(map).columns(), READ_AND_WRITE);
+        EntriesTable table = new EntriesTable(map);
+        Set<String> switched = SchemaHistory.laterScripts(table).stream()
+                .flatMap(file ->
+                        TableScript.of(SchemaHistory.script(file, Map.of())).addedColumns())
+                .collect(Collectors.toSet());
+        return new TableCheck(map.schema(), "entries", table.columns(), READ_AND_WRITE, switched);
     }
 
     private static Map<String, String> columns(String... namesAndTypes) {

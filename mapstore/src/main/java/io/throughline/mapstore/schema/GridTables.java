@@ -46,13 +46,15 @@ final class GridTables {
 
     private GridTables() {}
 
+    static boolean exist(Connection connection) throws SQLException {
+        return Queries.holds(connection, EXISTS);
+    }
+
     static GridRecord read(Connection connection) throws SQLException {
+        if (!exist(connection)) {
+            return GridRecord.NONE;
+        }
         try (Statement statement = connection.createStatement()) {
-            try (ResultSet rows = statement.executeQuery(EXISTS)) {
-                if (!rows.next() || !rows.getBoolean(1)) {
-                    return GridRecord.NONE;
-                }
-            }
             return new GridRecord(identity(statement), Routes.readRows(connection));
         }
     }

@@ -23,6 +23,9 @@ record OwnTables(GridConfig config, boolean migrationFollows) {
         List<String> reasons = check(
                 connection,
                 config.createdTables().stream().map(ExpectedTables::of).toList());
+        if (reasons.isEmpty() && !migrationFollows) {
+            new PlainNotice(config).fault(connection).ifPresent(reasons::add);
+        }
         StrandedRows stranded = StrandedRows.on(connection, config);
         stranded.warnings().forEach(warnings);
         reasons.addAll(stranded.refusals());
@@ -34,7 +37,7 @@ record OwnTables(GridConfig config, boolean migrationFollows) {
         List<String> reasons = new ArrayList<>(ofGrid(connection));
         if (config.migration() != null) {
             if (reasons.isEmpty()) {
-                reasons.addAll(new EntryTtlSwitch(config).on(connection));
+                reasons.addAll(new TableSwitch(config).on(connection));
             }
             reasons.addAll(new ForeignSchemas(config).on(connection));
         }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -80,6 +81,17 @@ final class SchemaHistory {
         }
     }
 
+    void update(PlainNotice notice) {
+        try (Connection connection = owner.getConnection()) {
+            Optional<String> change = notice.change(connection);
+            if (change.isPresent()) {
+                run(connection, change.get());
+            }
+        } catch (SQLException e) {
+            throw refused(GridTables.SCHEMA, SqlReason.of(e), e);
+        }
+    }
+
     /** A map's schema. */
     void migrateMap(Table table) {
         migrate(table.config().schema(), "map", placeholders(table));
@@ -89,7 +101,7 @@ final class SchemaHistory {
     /** Lists the scripts that a table needs after its migrations, which leave no trace in the history. */
     static List<String> laterScripts(Table table) {
         if (table.has(Trait.PLAIN)) {
-            return List.of("expiry/column.sql", "expiry/lifetimes.sql");
+            return List.of("expiry/column.sql", "expiry/lifetimes.sql", "expiry/plain_writers.sql");
         }
         return table.has(Trait.ROW_ENDS) ? List.of("expiry/column.sql") : List.of();
     }

@@ -240,7 +240,9 @@ public final class SchemaMigration {
         sessions.onEach("looking at the schemas", foreign::on)
                 .forEach((shard, reasons) -> reasons.forEach(reason -> refusals.add(shard + ": " + reason)));
         refusals.throwIfAny();
-        sessions.onEach("looking for running members", new EntryTtlSwitch(config)::on)
+        sessions.onEach("looking for plain tables", new TableSwitch(config)::stillPlain)
+                .forEach((shard, reasons) -> reasons.forEach(reason -> refusals.add(shard + ": " + reason)));
+        sessions.onEach("looking for running members", new TableSwitch(config)::on)
                 .forEach((shard, reasons) -> reasons.forEach(reason -> refusals.add(shard + ": " + reason)));
         refusals.throwIfAny();
     }
@@ -273,6 +275,7 @@ public final class SchemaMigration {
         } else {
             history.migrateGrid();
         }
+        history.update(new PlainNotice(config));
         for (GridMapConfig map : config.createdTables()) {
             history.migrateMap(Table.of(map));
         }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Compares one table with what members expect of it. Reads the catalog alone, which every role may. */
 final class TableCheck {
@@ -39,15 +41,24 @@ final class TableCheck {
     /** The domain that sql/map makes for value-format any. */
     private static final String SERIALIZED = "serialized";
 
-    /** The column that sql/expiry adds for entry-ttl: row. */
-    private static final String END = "expires_at";
-
     private final String schema;
     private final String table;
     private final Map<String, String> columnTypes;
     private final List<String> rights;
+    private final Set<String> switchedColumns;
 
     TableCheck(String schema, String table, Map<String, String> columnTypes, List<String> rights) {
+        this(schema, table, columnTypes, rights, Set.of());
+    }
+
+    /** @param switchedColumns those that a migration adds to an existing table for a {@link SwitchedSetting} */
+    TableCheck(
+            String schema,
+            String table,
+            Map<String, String> columnTypes,
+            List<String> rights,
+            Set<String> switchedColumns) {
+        this.switchedColumns = switchedColumns;
         this.schema = schema;
         this.table = table;
         this.columnTypes = columnTypes;
@@ -58,14 +69,14 @@ final class TableCheck {
         return compare(columns(connection, table), connection, config);
     }
 
-    /** Returns what would still be wrong after a migration, which fills a new schema and adds the column of {@code entry-ttl: row}. */
+    /** Returns what would still be wrong after a migration, which fills a new schema and switches an existing table. */
     List<String> afterMigration(Connection connection, GridConfig config) throws SQLException {
         if (columns(connection, SchemaHistory.TABLE).isEmpty()) {
             return List.of();
         }
         Map<String, String> found = columns(connection, table);
-        if (!found.isEmpty() && columnTypes.containsKey(END)) {
-            found.putIfAbsent(END, columnTypes.get(END));
+        if (!found.isEmpty()) {
+            switchedColumns.forEach(column -> found.putIfAbsent(column, columnTypes.get(column)));
         }
         return compare(found, connection, config);
     }
@@ -78,10 +89,11 @@ final class TableCheck {
                     + ", which makes it");
         }
         List<String> reasons = new ArrayList<>();
+        Optional<String> otherSetting = settingDifference(found, config);
         columnTypes.keySet().stream()
-                .filter(column -> !column.equals(END))
+                .filter(column -> otherSetting.isEmpty() || !switchedColumns.contains(column))
                 .forEach(column -> difference(column, found, config).ifPresent(reasons::add));
-        entryTtlDifference(found, config).ifPresent(reasons::add);
+        otherSetting.ifPresent(reasons::add);
         List<String> missing = missingRights(connection);
         if (!missing.isEmpty()) {
             reasons.add(rightsMissing(missing, config.database().credentials().user()));
@@ -101,21 +113,21 @@ final class TableCheck {
         boolean serialized = SERIALIZED.equals(found.get("value")) || SERIALIZED.equals(columnTypes.get("value"));
         return difference("key", found, config)
                 .or(() -> serialized ? difference("value", found, config) : Optional.empty())
-                .or(() -> entryTtlDifference(found, config));
+                .or(() -> settingDifference(found, config));
     }
 
-    /** Without {@code entry-ttl: row}, a member or client would read expired rows as entries. */
-    private Optional<String> entryTtlDifference(Map<String, String> found, GridConfig config) {
-        if (found.containsKey(END) == columnTypes.containsKey(END)) {
-            return found.containsKey(END) ? difference(END, found, config) : Optional.empty();
-        }
-        return Optional.of(
-                found.containsKey(END)
-                        ? name() + " stores times to live in its column " + END
-                                + ", but its map lacks entry-ttl: row in " + config.file()
-                                + ". Set that, or switch the table back as docs/guides/expiry.md describes"
-                        : name() + " has no column " + END + ", but its map has entry-ttl: row in " + config.file()
-                                + ". Run grid-member migrate with that file, which adds the column (docs/guides/expiry.md)");
+    /** A plain table has the columns of both settings, so that setting is compared first. */
+    private Optional<String> settingDifference(Map<String, String> found, GridConfig config) {
+        return Stream.of(SwitchedSetting.PLAIN, SwitchedSetting.ROW_TTL)
+                .filter(setting -> found.containsKey(setting.column()) != columnTypes.containsKey(setting.column()))
+                .findFirst()
+                .map(setting -> found.containsKey(setting.column())
+                        ? name() + " has the column " + setting.column() + ", but its map lacks " + setting.text()
+                                + " in " + config.file() + ". Set that, or switch the table back as " + setting.page()
+                                + " describes"
+                        : name() + " has no column " + setting.column() + ", but its map has " + setting.text() + " in "
+                                + config.file() + ". Run grid-member migrate with that file, which adds the column ("
+                                + setting.page() + ")");
     }
 
     private Optional<String> difference(String column, Map<String, String> found, GridConfig config) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A migration as a logical subscriber needs it, which is without its comments and functions. */
 record TableScript(String sql) {
@@ -39,5 +40,9 @@ record TableScript(String sql) {
             }
         });
         return tables;
+    }
+
+    Stream<String> addedColumns() {
+        return COLUMN.matcher(sql).results().map(column -> column.group(1));
     }
 }

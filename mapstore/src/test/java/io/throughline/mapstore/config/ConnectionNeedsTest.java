@@ -34,7 +34,7 @@ class ConnectionNeedsTest {
             SELECT application_name FROM pg_stat_activity
             WHERE datname = current_database() AND usename = 'throughline' AND backend_start < now() - interval '1 second'""";
 
-    private static final String CLIENT = "throughline client";
+    private static final String CLIENT = "throughline resilient client";
 
     @Test
     void a_grid_without_options_opens_only_its_pools(GridDatabase database) {

@@ -312,7 +312,7 @@ class DirectShardTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> database.query(SHARD, """
                             SELECT pg_cancel_backend(pid) FROM pg_stat_activity
-                            WHERE application_name = 'throughline client' AND wait_event = 'SyncRep'
+                            WHERE application_name = 'throughline resilient client' AND wait_event = 'SyncRep'
                             """).contains("t"));
             assertThatThrownBy(late::join)
                     .hasCauseInstanceOf(UnknownOutcomeException.class)

@@ -129,7 +129,7 @@ class ExpiringRowsTest {
     @Test
     void a_client_whose_file_lacks_the_setting_does_not_open() {
         assertThatThrownBy(() -> DirectGrid.open(config("memory"), new SimpleMeterRegistry()))
-                .hasMessageContainingAll("stores times to live", "docs/guides/expiry.md");
+                .hasMessageContainingAll("its map lacks entry-ttl: row", "docs/guides/expiry.md");
     }
 
     @Test

@@ -66,7 +66,7 @@ final class Corrections {
         MapOperation operation = state.getOperation();
         if (operation instanceof DeleteOperation || operation instanceof EvictOperation) {
             // Hazelcast tells the backups only if the owner had the entry.
-            return copying(state, end -> List.of(end.getKey()), step -> step);
+            return copying(state, end -> List.of(end.getKey()), EvictionCheck.of(operation));
         }
         if (operation instanceof PutAllOperation) {
             return copying(state, Corrections::keysOfEntries, OverwrittenValues.of(state));
