@@ -133,7 +133,9 @@ class ArchitectureTest {
             .that()
             .areAssignableTo(EntryProcessor.class)
             .should()
-            .haveFullyQualifiedName("io.throughline.mapstore.hazelcast.shared.ClearKeys");
+            .haveFullyQualifiedName("io.throughline.mapstore.hazelcast.shared.ClearKeys")
+            .orShould()
+            .haveFullyQualifiedName("io.throughline.mapstore.hazelcast.shared.ClearKeys$LockedToo");
 
     /** A switch over an enum calls {@code ordinal}. */
     @ArchTest

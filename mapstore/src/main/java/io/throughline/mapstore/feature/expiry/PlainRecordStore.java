@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.expiry;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.dynamicconfig.ConfigurationService;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.BiTuple;
 import com.hazelcast.map.impl.EventListenerFilter;
@@ -43,7 +44,9 @@ final class PlainRecordStore extends ExpiringRecordStore {
 
     private final Function<Object, CompletableFuture<?>> renew;
     private final Map<Object, LoadedLife> loadedLives;
-    private final Lifetime ofMap;
+    private final Map<String, MapConfig> addedSettings;
+    private volatile int knownSettings;
+    private volatile Lifetime ofMap;
 
     /** Each batch of renewals that is under way, with the earliest end among its rows. */
     private final Map<CompletableFuture<?>, Long> renewing = new HashMap<>();
@@ -58,6 +61,19 @@ final class PlainRecordStore extends ExpiringRecordStore {
         this.renew = renew;
         this.loadedLives = loadedLives;
         this.ofMap = lifetimeOf(place.map().getMapConfig());
+        ConfigurationService added =
+                mapServiceContext.getNodeEngine().getServiceOrNull(ConfigurationService.SERVICE_NAME);
+        this.addedSettings = added == null ? Map.of() : added.getMapConfigs();
+    }
+
+    /** After a restart, the purge may use a map before the application has repeated its {@code addMapConfig}. Hazelcast would ignore that call. */
+    private Lifetime ofMap() {
+        int settings = addedSettings.size();
+        if (settings != knownSettings) {
+            ofMap = lifetimeOf(mapServiceContext.getNodeEngine().getConfig().findMapConfig(name));
+            knownSettings = settings;
+        }
+        return ofMap;
     }
 
     static Lifetime lifetimeOf(MapConfig map) {
@@ -74,7 +90,7 @@ final class PlainRecordStore extends ExpiringRecordStore {
 
     @Override
     Lifetime lifetime(long ttl, long maxIdle) {
-        return ttl < 0 && maxIdle < 0 ? ofMap : new Lifetime(ttl, maxIdle).or(ofMap);
+        return ttl < 0 && maxIdle < 0 ? ofMap() : new Lifetime(ttl, maxIdle).or(ofMap());
     }
 
     @Override
@@ -86,7 +102,7 @@ final class PlainRecordStore extends ExpiringRecordStore {
     public @Nullable BiTuple<Object, Long> getOldValueWithTtlTupleOrNull(@Nullable Object loaded, long now) {
         BiTuple<Object, Long> tuple = super.getOldValueWithTtlTupleOrNull(loaded, now);
         if (tuple != null && loaded instanceof EndingValue row) {
-            loadedLives.put(tuple, new LoadedLife(row.lifetime().or(ofMap), row.written()));
+            loadedLives.put(tuple, new LoadedLife(row.lifetime().or(ofMap()), row.written()));
         }
         return tuple;
     }
@@ -117,6 +133,9 @@ final class PlainRecordStore extends ExpiringRecordStore {
 
     /** Lets an entry's idle time begin anew. */
     void used(Data key, long now) {
+        if (isLoadingAhead()) {
+            return;
+        }
         ExactExpiry.Times times = times(key);
         long end = times == null ? now : times.rowEnd();
         if (times == null || times.renewsRow(now)) {
@@ -166,5 +185,12 @@ final class PlainRecordStore extends ExpiringRecordStore {
     void rowExpired(Data key, @Nullable Object oldValue) {
         stats.increaseExpirations();
         super.rowExpired(key, oldValue);
+        if (oldValue != null) {
+            try {
+                mapServiceContext.interceptRemove(mapContainer.getInterceptorRegistry(), oldValue);
+            } catch (RuntimeException failure) {
+                logger.warning("An interceptor of map " + name + " failed on an entry that has expired", failure);
+            }
+        }
     }
 }

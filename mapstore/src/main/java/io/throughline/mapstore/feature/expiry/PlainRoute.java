@@ -17,12 +17,14 @@ import com.hazelcast.map.impl.operation.SetOperation;
 import com.hazelcast.map.impl.operation.steps.GetOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
+import com.hazelcast.map.impl.operation.steps.RemoveOpSteps;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.tx.TxnSetOperation;
 import com.hazelcast.spi.impl.operationservice.BackupOperation;
+import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.row.Lifetime;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +69,11 @@ final class PlainRoute {
         }
         if (operation instanceof EvictOperation) {
             // An application's evict is another operation (PlainOperations).
-            return step -> step == UtilSteps.DIRECT_RUN_STEP ? RoutedStep.instead(step, PlainRoute::dropCopy) : step;
+            return step ->
+                    step == UtilSteps.DIRECT_RUN_STEP ? RoutedStep.instead(step, PlainRoute::dropOutdatedCopy) : step;
+        }
+        if (operation instanceof PlainOperations.Evict && records(state).hasInterceptors()) {
+            return withStoredValue(state);
         }
         if (operation instanceof GetEntryViewOperation) {
             return step -> stepOfView(step, state);
@@ -108,8 +115,37 @@ final class PlainRoute {
         };
     }
 
+    /** Hazelcast shows an evicted value to {@code interceptRemove}, but ignores the result. */
+    private static Route withStoredValue(State state) {
+        AtomicReference<@Nullable Object> stored = new AtomicReference<>();
+        return step -> {
+            if (step == RemoveOpSteps.READ) {
+                return RoutedStep.instead(step, same -> {
+                    step.runStep(state);
+                    Record<?> record = records(state).getRecord(state.getKey());
+                    stored.set(record == null ? null : record.getValue());
+                });
+            }
+            if (step == RemoveOpSteps.DELETE) {
+                stored.compareAndSet(null, state.getOldValue());
+            } else if (step == RemoveOpSteps.ON_DELETE) {
+                state.setOldValue(stored.get());
+            }
+            return step;
+        };
+    }
+
+    private static void dropOutdatedCopy(State state) {
+        dropCopy(state);
+        records(state).rowsChanged(List.of(state.getKey()));
+    }
+
+    /** The event journal records this as an eviction, and not as a removal. */
     private static void dropCopy(State state) {
-        records(state).removeByKey(state.getKey(), false);
+        Record<?> record = records(state).getRecord(state.getKey());
+        if (record != null) {
+            records(state).removeOrEvictEntry(state.getKey(), record, true, false);
+        }
         records(state).invalidateNearCaches(state.getKey());
     }
 

@@ -18,6 +18,7 @@ final class ForgetOperation extends LocalOperation {
 
     private final boolean everything;
     private final List<Data> keys;
+    private boolean onlyCopiesAreOld;
 
     /** @param keys null for all entries */
     ForgetOperation(String map, @Nullable List<Data> keys) {
@@ -34,6 +35,7 @@ final class ForgetOperation extends LocalOperation {
     /** Evicts on the calling thread, which must be the partition's. It passes the queue, and works while the partition is migrating. */
     void runNow(NodeEngine engine, int partition) {
         address(engine, partition);
+        onlyCopiesAreOld = true;
         try {
             beforeRun();
             run();
@@ -57,6 +59,9 @@ final class ForgetOperation extends LocalOperation {
                     invalidateNearCache(key); // The record store does that for an absent key.
                 }
             }
+        }
+        if (!onlyCopiesAreOld && recordStore instanceof GridRecordStore store) {
+            store.rowsChanged(everything ? null : keys);
         }
         if (everything && recordStore instanceof GridRecordStore store) {
             store.invalidateNearCaches(null); // They may remember any key as absent.

@@ -15,6 +15,7 @@ import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.MapWiring;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -40,6 +41,15 @@ final class HeldEntries {
     /** Returns the names of the maps that have been used in a partition. Every other map has no entry and no load there. */
     List<String> mapsIn(int partition) {
         return List.copyOf(maps().getPartitionContainer(partition).getMaps().keySet());
+    }
+
+    /** Returns the names of the maps that have, or have had, a query cache. */
+    Set<String> mapsWithQueryCaches() {
+        return maps().getQueryCacheContext()
+                .getPublisherContext()
+                .getMapPublisherRegistry()
+                .getAll()
+                .keySet();
     }
 
     /**

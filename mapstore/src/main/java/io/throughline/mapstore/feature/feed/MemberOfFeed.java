@@ -10,8 +10,10 @@ import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.writer.Ownership;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +47,13 @@ record MemberOfFeed(MemberCore core, MemberShard shard, HeldEntries entries) imp
         return entries().partitionOf(key.toObject());
     }
 
+    /** A query cache of a plain map also has entries of partitions in which the map has not been used. */
     private List<String> mapsOf(Table table, int partition) {
-        return entries().mapsIn(partition).stream()
+        Set<String> maps = new HashSet<>(entries().mapsIn(partition));
+        if (table.has(Table.Trait.PLAIN)) {
+            maps.addAll(entries().mapsWithQueryCaches());
+        }
+        return maps.stream()
                 .filter(map -> core.config()
                         .map(map)
                         .filter(found ->

@@ -73,6 +73,7 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
             public void destroyDistributedObject(String name, boolean local) {
                 // Hazelcast would go on passing invalidations to the destroyed Near Cache, and none to its successor.
                 service.getMapServiceContext().getMapNearCacheManager().deregisterRepairingHandler(name);
+                calls.destroyed(name);
                 hazelcasts.destroyDistributedObject(name, local);
             }
         });

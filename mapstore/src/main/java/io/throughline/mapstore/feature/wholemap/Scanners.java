@@ -4,6 +4,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.store.ShardAccess;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,10 @@ public final class Scanners implements AutoCloseable {
 
     public ShardScanner of(String map, int partition) {
         return Objects.requireNonNull(byShard.get(routes.shardOf(map, partition)));
+    }
+
+    Collection<ShardScanner> all() {
+        return byShard.values();
     }
 
     /** Works on several shards at the same time. It returns, or throws the first shard's failure, only when all have ended. */

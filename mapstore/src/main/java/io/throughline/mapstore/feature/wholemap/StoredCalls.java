@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.instance.impl.NodeState;
+import com.hazelcast.internal.util.collection.PartitionIdSet;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.query.QueryResultSizeLimiter;
@@ -24,6 +25,8 @@ import io.throughline.mapstore.hazelcast.correction.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.MemberTables;
@@ -71,6 +74,8 @@ public final class StoredCalls implements Feature {
     private final Function<ThroughlineException, HazelcastException> answer;
     private final Set<String> mentioned = ConcurrentHashMap.newKeySet();
     private final ExecutorService clientThreads;
+    private final QueryCacheRepairs repairs;
+    private final UnopenedMaps unopened;
 
     /** Building a table's SQL takes a tenth as long as a query that finds a few rows. */
     private final Cache<GridMapConfig, Table> tables =
@@ -99,6 +104,8 @@ public final class StoredCalls implements Feature {
                 Scanners.THREADS);
         threads.allowCoreThreadTimeOut(true);
         this.clientThreads = threads;
+        this.repairs = new QueryCacheRepairs(core, this, context);
+        this.unopened = new UnopenedMaps(core, scanners);
     }
 
     @Override
@@ -109,7 +116,37 @@ public final class StoredCalls implements Feature {
             MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions);
             hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
+            if (hasPlainMaps()) {
+                hooks.maps().wrapQueries(hazelcasts -> new QueryCacheFiller(this, repairs, hazelcasts));
+                unopened.putInto(hooks);
+            }
         });
+    }
+
+    @Override
+    public void start() {
+        if (hasPlainMaps()) {
+            unopened.start();
+        }
+    }
+
+    private boolean hasPlainMaps() {
+        return config.tables().stream().anyMatch(GridMapConfig::isPlain);
+    }
+
+    @Override
+    public @Nullable MapFeature forMap(MapWiring map) {
+        return map.table().config().isPlain() ? repairs : null;
+    }
+
+    PartitionIdSet ownPartitions() {
+        return new PartitionIdSet(
+                config.partitions(), engine.getPartitionService().getMemberPartitions(engine.getThisAddress()));
+    }
+
+    /** Every member calls this when a map has been destroyed. */
+    void destroyed(String name) {
+        unopened.destroyed(name);
     }
 
     private Table tableOf(GridMapConfig map) {
@@ -241,6 +278,8 @@ public final class StoredCalls implements Feature {
     @Override
     public void close() {
         clientThreads.shutdownNow();
+        repairs.close();
+        unopened.close();
         scanners.close();
     }
 }

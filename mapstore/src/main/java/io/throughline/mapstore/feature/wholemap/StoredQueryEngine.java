@@ -1,12 +1,13 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import com.hazelcast.internal.util.collection.PartitionIdSet;
 import com.hazelcast.map.impl.query.Query;
 import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.map.impl.query.Result;
 import com.hazelcast.map.impl.query.Target;
 import io.throughline.mapstore.hazelcast.correction.TransactionMap;
 
-/** The query engine of a member's own maps and of transactions. A query for the local entries always means memory. */
+/** The query engine of a member's own maps and of transactions. A query for the local entries means memory, unless the map is plain. */
 record StoredQueryEngine(StoredCalls calls, QueryEngine hazelcasts) implements TransactionMap.RowQueries {
 
     @Override
@@ -17,9 +18,11 @@ record StoredQueryEngine(StoredCalls calls, QueryEngine hazelcasts) implements T
     @Override
     @SuppressWarnings({"rawtypes", "unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
     public <T extends Result> T execute(Query query, Target target) {
-        if (target.mode() == Target.TargetMode.LOCAL_NODE || calls.isForMemory(query.getMapName())) {
+        boolean local = target.mode() == Target.TargetMode.LOCAL_NODE;
+        if (local ? !calls.isPlain(query.getMapName()) : calls.isForMemory(query.getMapName())) {
             return hazelcasts.execute(query, target);
         }
-        return (T) calls.call(query.getMapName(), rows -> calls.queries(rows).run(query, target.partitions()));
+        PartitionIdSet partitions = local ? calls.ownPartitions() : target.partitions();
+        return (T) calls.call(query.getMapName(), rows -> calls.queries(rows).run(query, partitions));
     }
 }

@@ -26,10 +26,12 @@ import io.throughline.mapstore.table.Table;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +66,14 @@ final class StoredRows {
      *
      * @param last where the next page begins, or null if the shard has no further entry
      */
-    record Page(List<QueryableEntry> entries, @Nullable Key last) {}
+    record Page(List<QueryableEntry> entries, @Nullable Key last) {
+
+        Map<Integer, Set<Data>> keysByPartition(NodeEngine engine) {
+            return entries.stream()
+                    .<Data>map(QueryableEntry::getKeyData)
+                    .collect(Collectors.groupingBy(engine.getPartitionService()::getPartitionId, Collectors.toSet()));
+        }
+    }
 
     /** An ordered query is repeated until it has found enough matches. With a predicate, each one reads at least this many rows. */
     private static final int FEWEST_ROWS_TO_FILTER = 500;

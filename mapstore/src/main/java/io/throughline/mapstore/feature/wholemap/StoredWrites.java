@@ -1,8 +1,5 @@
 package io.throughline.mapstore.feature.wholemap;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toSet;
-
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.MemberLeftException;
@@ -17,7 +14,6 @@ import com.hazelcast.map.impl.operation.ClearOperationFactory;
 import com.hazelcast.map.impl.operation.MultipleEntryWithPredicateOperation;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
-import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
@@ -148,9 +144,7 @@ final class StoredWrites {
         do {
             Page page = rows.page(shard, ofRows(search), after, KEYS_PER_PAGE);
             List<CompletableFuture<MapEntries>> sent = new ArrayList<>();
-            page.entries().stream()
-                    .<Data>map(QueryableEntry::getKeyData)
-                    .collect(groupingBy(engine.getPartitionService()::getPartitionId, toSet()))
+            page.keysByPartition(engine)
                     .forEach((partition, keys) -> sent.add(send(partition, keys, processor, search.predicate())));
             CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)).join();
             sent.forEach(answer -> answers.accept(answer.join()));

@@ -57,10 +57,16 @@ final class GivenKeys {
 
     private CompletableFuture<?> get(List<Data> keys) {
         try {
-            return operations.invokeOnPartitionAsync(
-                    MapService.SERVICE_NAME, new GetAllOperation(map, keys), partition);
+            return operations.invokeOnPartitionAsync(MapService.SERVICE_NAME, new Load(map, keys), partition);
         } catch (RuntimeException notSent) { // with Hazelcast's back pressure, too many are under way
             return CompletableFuture.failedFuture(notSent);
+        }
+    }
+
+    /** Unlike an application's getAll, it does not count as a use of the entries. */
+    static final class Load extends GetAllOperation {
+        Load(String map, List<Data> keys) {
+            super(map, keys);
         }
     }
 }

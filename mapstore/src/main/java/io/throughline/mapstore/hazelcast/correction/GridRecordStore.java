@@ -36,6 +36,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
     private Runnable onOwnExpiry = () -> {};
+    private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
 
@@ -164,6 +166,25 @@ public class GridRecordStore extends DefaultRecordStore {
     /** Sets who is told when a call gives an entry a time to live or a max-idle time. */
     public void onOwnExpiry(Runnable listener) {
         onOwnExpiry = listener;
+    }
+
+    /** Sets who is told of {@link #rowsChanged}. */
+    public void onChangedRows(Consumer<@Nullable List<Data>> listener) {
+        onChangedRows = listener;
+    }
+
+    /**
+     * Reports that rows may have changed without an event, whether or not memory has copies of them.
+     *
+     * @param keys null for all rows of the partition
+     */
+    public void rowsChanged(@Nullable List<Data> keys) {
+        onChangedRows.accept(keys);
+    }
+
+    /** Tells whether the running operation only brings rows into memory, for {@code loadAll} or {@code initial-load}. */
+    protected final boolean isLoadingAhead() {
+        return !isLoaded() && !queue().isEmpty() && queue().iterator().next() instanceof GivenKeys.Load;
     }
 
     private void noteExpiry(long ttl, long maxIdle, boolean backup) {

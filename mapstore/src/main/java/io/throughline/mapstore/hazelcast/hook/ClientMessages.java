@@ -28,6 +28,8 @@ public final class ClientMessages {
         EVICTIONS,
         /** Corrects the errors of calls that write to several partitions. */
         PARTITION_WRITES,
+        /** Prepares a list of distributed objects that includes the stored maps. */
+        UNOPENED_MAPS,
         /** Answers calls on a whole map from its rows. */
         WHOLE_MAP_CALLS
     }

@@ -51,7 +51,7 @@ public final class ContextHook {
         }
     }
 
-    /** The member's one query engine cannot be replaced, because it also fills query caches, which follow the events of memory. */
+    /** The member's own query engine stays as it is, because it also answers the clients that ask for memory. */
     public synchronized void wrapQueriesOfTransactions(UnaryOperator<QueryEngine> wrapper) {
         queries = queries.andThen(wrapper);
     }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.hook;
 
+import com.hazelcast.core.DistributedObject;
 import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.internal.services.TransactionalService;
@@ -16,10 +17,21 @@ import com.hazelcast.map.impl.event.QueryCacheEventPublisher;
 import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
 import com.hazelcast.map.impl.nearcache.MapNearCacheManager;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
+import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import com.hazelcast.spi.impl.proxyservice.impl.DistributedObjectFuture;
+import com.hazelcast.spi.impl.proxyservice.impl.ProxyRegistry;
+import com.hazelcast.spi.impl.proxyservice.impl.ProxyServiceImpl;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Constructor;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +108,40 @@ public final class MapHooks {
     /** Wraps the service that creates and destroys the member's own {@code IMap}s. */
     public void wrapProxies(UnaryOperator<RemoteService> wrapper) throws ReflectiveOperationException {
         PrivateFields.wrap(MapService.class, "remoteService", service, wrapper);
+    }
+
+    /** Wraps the member's query engine, which also fills query caches. */
+    public void wrapQueries(UnaryOperator<QueryEngine> wrapper) throws ReflectiveOperationException {
+        PrivateFields.wrap(context.getClass(), "queryEngine", context, wrapper);
+    }
+
+    /**
+     * Adds maps to the answer of {@code getDistributedObjects}, for the member and its clients. They get a registry of their own, because
+     * Hazelcast casts whatever is in that of the map service.
+     */
+    @SuppressWarnings("unchecked") // Reflection loses the map's types.
+    public void listAlso(Supplier<List<DistributedObject>> maps) throws ReflectiveOperationException {
+        Object proxies = context.getNodeEngine().getProxyService();
+        Constructor<ProxyRegistry> constructor =
+                ProxyRegistry.class.getDeclaredConstructor(ProxyServiceImpl.class, String.class);
+        constructor.setAccessible(true);
+        ProxyRegistry registry = constructor.newInstance(proxies, MapService.SERVICE_NAME);
+        VarHandle result = PrivateFields.handle(DistributedObjectFuture.class, "proxy", DistributedObject.class);
+        PrivateFields.set(
+                ProxyRegistry.class, "proxies", registry, new ConcurrentHashMap<String, DistributedObjectFuture>() {
+                    @Override
+                    public Collection<DistributedObjectFuture> values() {
+                        return maps.get().stream()
+                                .map(map -> {
+                                    DistributedObjectFuture done = new DistributedObjectFuture(null);
+                                    result.set(done, map);
+                                    return done;
+                                })
+                                .toList();
+                    }
+                });
+        ((Map<String, ProxyRegistry>) PrivateFields.get(ProxyServiceImpl.class, "registries", proxies))
+                .put("throughline:listed", registry);
     }
 
     /** Wraps the service that creates the maps of transactions. */

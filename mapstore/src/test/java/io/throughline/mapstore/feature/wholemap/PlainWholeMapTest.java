@@ -6,15 +6,22 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.config.PredicateConfig;
+import com.hazelcast.config.QueryCacheConfig;
+import com.hazelcast.core.DistributedObject;
 import com.hazelcast.core.EntryAdapter;
 import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapEvent;
+import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.query.Predicate;
+import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.hazelcast.access.RawEntries;
@@ -23,11 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Calls on all entries of maps with semantics: plain. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class PlainWholeMapTest {
 
     private static final String MAPS = """
@@ -46,20 +56,29 @@ class PlainWholeMapTest {
     private static final Map<String, String> ENTRIES =
             IntStream.range(0, 20).boxed().collect(Collectors.toMap(n -> "k" + n, n -> n % 2 == 0 ? "even" : "odd"));
 
+    private static final Predicate<String, String> EVEN = Predicates.equal("this", "even");
+
     private EmbeddedGrid grid;
     private HazelcastInstance client;
 
     @BeforeAll
     void start(GridDatabase database) {
+        try (EmbeddedGrid earlier = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS)) {
+            earlier.member(0).getMap("app-earlier").set("key", "value");
+            earlier.shutDown(earlier.member(0));
+        }
         grid = EmbeddedGrid.start(
                 database,
                 2,
                 yaml -> yaml + MAPS,
-                config -> config.addMapConfig(new MapConfig("app-near*")
-                        .setNearCacheConfig(new NearCacheConfig()
-                                .setSerializeKeys(true)
-                                .setTimeToLiveSeconds(5)
-                                .setCacheLocalEntries(true))));
+                config -> config.addMapConfig(new MapConfig("app-member-cached")
+                                .addQueryCacheConfig(
+                                        new QueryCacheConfig("declared").setPredicateConfig(new PredicateConfig(EVEN))))
+                        .addMapConfig(new MapConfig("app-near*")
+                                .setNearCacheConfig(new NearCacheConfig()
+                                        .setSerializeKeys(true)
+                                        .setTimeToLiveSeconds(5)
+                                        .setCacheLocalEntries(true))));
         grid.awaitSafe();
         client = grid.newClient();
     }
@@ -175,5 +194,125 @@ class PlainWholeMapTest {
             tool.shutdown();
         }
         assertThat(rows(map)).isEqualTo(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"member", "near"})
+    void local_queries_see_the_rows_of_the_members_partitions(String caller) {
+        IMap<String, String> map = filled(caller, "local");
+        List<String> own = ENTRIES.keySet().stream()
+                .filter(key -> grid.ownersOf(key).get(0).equals(grid.member(0)))
+                .toList();
+
+        assertThat(map.localKeySet()).containsExactlyInAnyOrderElementsOf(own);
+        assertThat(map.localValues(EVEN)).hasSize((int)
+                own.stream().map(ENTRIES::get).filter("even"::equals).count());
+    }
+
+    private void onShards(String sql) {
+        List.of("shard-1", "shard-2").forEach(shard -> grid.database().execute(shard, sql));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"client", "member", "near"})
+    void a_query_cache_is_filled_from_the_rows_and_follows_a_fallback(String caller) {
+        IMap<String, String> map = filled(caller, "cached");
+        QueryCache<String, String> cache =
+                caller.equals("member") ? map.getQueryCache("declared") : map.getQueryCache("given", EVEN, true);
+        assertThat(cache.size()).isEqualTo(10);
+        new MemberMaps(MemberInternals.of(grid.member(0))).dropCopies(map.getName());
+
+        onShards(
+                "UPDATE app.entries SET value = CASE key WHEN 'k0' THEN 'odd' WHEN 'k1' THEN 'even' END WHERE key IN ('k0', 'k1', 'k2') AND map = '"
+                        + map.getName() + "'");
+        List.of("k0", "k1", "k2")
+                .forEach(key -> Evictor.of(client).evict(map.getName(), key).join());
+
+        soon().untilAsserted(() ->
+                assertThat(cache.keySet()).hasSize(9).contains("k1").doesNotContain("k0", "k2"));
+        map.evictAll();
+        soon().until(cache::isEmpty);
+    }
+
+    private void insert(String table, String key, String moreColumns, String moreValues) {
+        int partition = grid.member(0).getPartitionService().getPartition(key).getPartitionId();
+        grid.database()
+                .execute(
+                        "shard-" + (1 + partition % 2),
+                        "INSERT INTO %s.entries (key, partition, value, written_at%s) VALUES ('%s', %d, 'even', now()%s)"
+                                .formatted(table, moreColumns, key, partition, moreValues));
+    }
+
+    @Test
+    void a_query_cache_follows_the_change_feed() {
+        IMap<String, String> map = client.getMap("notes");
+        insert("notes", "unused", "", "");
+        QueryCache<String, String> cache = map.getQueryCache("fed", EVEN, true);
+        soon().until(() -> cache.containsKey("unused"));
+        onShards("DELETE FROM notes.entries");
+        soon().until(cache::isEmpty);
+        map.putAll(ENTRIES);
+
+        // After a TRUNCATE, the feed names no keys.
+        onShards(
+                "CREATE TEMP TABLE kept AS SELECT * FROM notes.entries WHERE key IN ('k1', 'k2'); UPDATE kept SET value = 'even';"
+                        + " TRUNCATE notes.entries; INSERT INTO notes.entries TABLE kept");
+
+        soon().untilAsserted(() -> assertThat(cache.keySet()).containsExactlyInAnyOrder("k1", "k2"));
+    }
+
+    @Test
+    void loadAll_does_not_let_the_idle_time_begin_anew() {
+        IMap<String, String> map = client.getMap("app-idle");
+        List<String> keys = grid.keysOn(grid.member(0), "shard-1", "idle", 2);
+        keys.forEach(key -> map.set(key, "v", 0, TimeUnit.HOURS, 3, TimeUnit.HOURS));
+        onShards("UPDATE app.entries SET expires_at = now() + interval '1 hour' WHERE map = 'app-idle'");
+
+        map.loadAll(true);
+        map.get(keys.get(0));
+
+        String renewed =
+                "SELECT key FROM app.entries WHERE map = 'app-idle' AND expires_at > now() + interval '2 hours'";
+        soon().until(() -> !grid.database().query("shard-1", renewed).isEmpty());
+        assertThat(grid.database().query("shard-1", renewed)).containsExactly(keys.get(0));
+    }
+
+    @Test
+    void addMapConfig_counts_although_the_purge_has_used_the_map_before() {
+        insert("app", "key", ", map, expires_at", ", 'app-late', now()");
+        soon().until(() -> grid.database().sum("SELECT count(value) FROM app.entries WHERE map = 'app-late'") == 0);
+
+        client.getConfig().addMapConfig(new MapConfig("app-late").setTimeToLiveSeconds(3_600));
+        client.getMap("app-late").set("key", "v");
+
+        assertThat(client.getMap("app-late").getEntryView("key").getTtl()).isEqualTo(3_600_000);
+    }
+
+    @Test
+    void maps_from_before_the_start_are_listed_until_they_are_destroyed() {
+        assertThat(client.getDistributedObjects())
+                .map(DistributedObject::getName)
+                .containsOnlyOnce("app-earlier");
+        IMap<?, ?> listed = (IMap<?, ?>) grid.member(0).getDistributedObjects().stream()
+                .filter(map -> map.getName().equals("app-earlier"))
+                .findAny()
+                .orElseThrow();
+        assertThat(new MemberMaps(MemberInternals.of(grid.member(0))).names()).doesNotContain("app-earlier");
+
+        assertThat(listed.get("key")).isEqualTo("value");
+        assertThat(grid.member(0).getDistributedObjects())
+                .map(DistributedObject::getName)
+                .containsOnlyOnce("app-earlier");
+        soon().until(() -> MemberInternals.of(grid.member(1))
+                .engine()
+                .getProxyService()
+                .existsDistributedObject(MapService.SERVICE_NAME, "app-earlier"));
+        listed.destroy();
+
+        for (HazelcastInstance member : grid.members()) {
+            soon().untilAsserted(() -> assertThat(member.getDistributedObjects())
+                    .map(DistributedObject::getName)
+                    .doesNotContain("app-earlier"));
+        }
     }
 }

@@ -1,0 +1,220 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.operation.EvictAllOperationFactory;
+import com.hazelcast.query.Predicates;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
+import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
+import io.throughline.mapstore.hazelcast.access.Evictions;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.store.MemberCore;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Corrects the query caches of plain maps after rows have changed without an event: by a fallback, by a write with an unknown outcome, or by
+ * SQL that the change feed has seen. Dropping the copy is enough for a get, but a query cache never asks again.
+ *
+ * <p>A repair that fails is repeated for as long as the map has a query cache. Thread-safe.
+ */
+final class QueryCacheRepairs implements MapFeature, AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(QueryCacheRepairs.class);
+
+    /** Changes are gathered for this long, so that many partitions share one scan. */
+    private static final long PAUSE_MILLIS = 250;
+
+    /** A partition's writes wait for one query with this many keys. */
+    private static final int KEYS_EACH_OPERATION = 32;
+
+    /** More waiting keys than this are replaced by their whole partition, which bounds the heap. It is also the size of a scan's page. */
+    private static final int MOST_KEYS = 1_000;
+
+    private record Place(String map, int partition) {}
+
+    /** The keys that wait in one place. They change only inside {@code waiting.compute}. */
+    private static final class Doubt {
+        private final Set<Data> keys = new HashSet<>();
+        private boolean everything;
+    }
+
+    private final MemberCore core;
+    private final StoredCalls calls;
+    private final NodeEngineImpl engine;
+    private final MapServiceContext context;
+    private final Map<Place, Doubt> waiting = new ConcurrentHashMap<>();
+    private final Set<Place> running = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final ScheduledExecutorService thread =
+            new ScheduledThreadPoolExecutor(1, Scanners.THREADS, new ThreadPoolExecutor.DiscardPolicy());
+    private volatile long nextWarning = System.nanoTime();
+
+    QueryCacheRepairs(MemberCore core, StoredCalls calls, MapServiceContext context) {
+        this.core = core;
+        this.calls = calls;
+        this.engine = core.member().engine();
+        this.context = context;
+    }
+
+    @Override
+    public void prepare(GridRecordStore records) {
+        records.onChangedRows(keys -> rowsChanged(records.getName(), records.getPartitionId(), keys));
+    }
+
+    /** @param keys null if any row of the partition may have changed */
+    void rowsChanged(String map, int partition, @Nullable Collection<Data> keys) {
+        if (RepublishOperation.publishersOf(map, context).isEmpty()) {
+            return;
+        }
+        waiting.compute(new Place(map, partition), (place, earlier) -> {
+            Doubt doubt = earlier == null ? new Doubt() : earlier;
+            if (keys == null || doubt.keys.size() + keys.size() > MOST_KEYS) {
+                doubt.everything = true;
+            } else {
+                doubt.keys.addAll(keys);
+            }
+            return doubt;
+        });
+        schedule();
+    }
+
+    private void schedule() {
+        if (!scheduled.getAndSet(true)) {
+            later(this::repairAll);
+        }
+    }
+
+    private void later(Runnable work) {
+        var unused = thread.schedule(work, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void repairAll() {
+        scheduled.set(false);
+        Map<String, Set<Integer>> whole = new HashMap<>();
+        for (Place place : List.copyOf(waiting.keySet())) {
+            if (running.contains(place)) {
+                schedule();
+                continue;
+            }
+            Doubt doubt = Objects.requireNonNull(waiting.remove(place));
+            if (doubt.everything) {
+                whole.computeIfAbsent(place.map(), map -> new HashSet<>()).add(place.partition());
+            } else {
+                repair(place, List.copyOf(doubt.keys));
+            }
+        }
+        whole.forEach((map, partitions) -> repair(map, partitions));
+    }
+
+    private void repair(Place place, List<Data> keys) {
+        running.add(place);
+        var unused = settled(place).thenCompose(done -> republish(place, keys)).whenComplete((done, failure) -> {
+            running.remove(place);
+            if (failure != null) {
+                warn(place.map(), failure);
+                rowsChanged(place.map(), place.partition(), keys);
+            }
+        });
+    }
+
+    /** No scan finds the keys that are gone, so the query caches first forget these partitions. Hazelcast's own evictAll makes them do that. */
+    private void repair(String map, Set<Integer> partitions) {
+        var unused = all(partitions.stream().map(partition -> settled(new Place(map, partition))))
+                .thenRunAsync(
+                        () -> calls.call(map, rows -> {
+                            engine.getOperationService()
+                                    .invokeOnPartitionsAsync(
+                                            MapService.SERVICE_NAME, new EvictAllOperationFactory(map), partitions)
+                                    .join();
+                            return rows.onShards(partitions, shard -> {
+                                republishAll(rows, shard, partitions);
+                                return true;
+                            });
+                        }),
+                        thread)
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        warn(map, failure);
+                        partitions.forEach(partition -> rowsChanged(map, partition, null));
+                    }
+                });
+    }
+
+    /** Completes when the batches that are under way have ended. The caller of a write may give up before its batch commits. */
+    private CompletableFuture<?> settled(Place place) {
+        return settled(core.lanes().of(place.map(), place.partition()), System.nanoTime());
+    }
+
+    private CompletableFuture<?> settled(ShardLanes lanes, long nanos) {
+        CompletableFuture<Boolean> now = CompletableFuture.completedFuture(true);
+        return lanes.isWritingSince(nanos) ? now.thenComposeAsync(same -> settled(lanes, nanos), this::later) : now;
+    }
+
+    private void republishAll(StoredRows rows, ShardScanner shard, Set<Integer> partitions) {
+        Key after = null;
+        do {
+            Page page = rows.page(shard, new Search(Predicates.alwaysTrue(), partitions, false), after, MOST_KEYS);
+            all(page.keysByPartition(engine).entrySet().stream()
+                            .map(keys -> republish(
+                                    new Place(rows.table().map(), keys.getKey()), List.copyOf(keys.getValue()))))
+                    .join();
+            after = page.last();
+        } while (after != null);
+    }
+
+    /** If the partition has moved, its new owner takes over when it is told to drop the copies. */
+    private CompletableFuture<?> republish(Place place, List<Data> keys) {
+        if (!engine.getPartitionService().isPartitionOwner(place.partition())) {
+            Evictions evictions = new Evictions(core.member());
+            keys.forEach(key -> evictions.evict(place.map(), key, place.partition()));
+            return CompletableFuture.completedFuture(true);
+        }
+        int next = Math.min(KEYS_EACH_OPERATION, keys.size());
+        CompletableFuture<?> first =
+                new RepublishOperation(place.map(), keys.subList(0, next)).start(engine, place.partition());
+        return next == keys.size()
+                ? first
+                : first.thenCompose(done -> republish(place, keys.subList(next, keys.size())));
+    }
+
+    private static CompletableFuture<?> all(Stream<CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void warn(String map, Throwable failure) {
+        if (!thread.isShutdown() && System.nanoTime() - nextWarning >= 0) {
+            nextWarning = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            log.warn(
+                    "The query caches of map {} may differ from its rows. This member keeps trying to correct them: {}",
+                    map,
+                    failure.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,178 @@
+package io.throughline.mapstore.feature.wholemap;
+
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.ClientGetDistributedObjectsCodec;
+import com.hazelcast.client.impl.protocol.task.BlockingMessageTask;
+import com.hazelcast.client.impl.protocol.task.GetDistributedObjectsMessageTask;
+import com.hazelcast.config.MapConfig;
+import com.hazelcast.core.DistributedObject;
+import com.hazelcast.internal.nio.Connection;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.store.MemberCore;
+import io.throughline.mapstore.table.SharedTable;
+import io.throughline.mapstore.table.Table;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets {@code getDistributedObjects} list the plain maps that had rows when the member started, and that nobody has opened since.
+ *
+ * <p>Listing does not open them. That would fill the heap with maps that nobody uses, and would fix their settings before the application
+ * has called {@code addMapConfig}. Thread-safe.
+ */
+final class UnopenedMaps implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(UnopenedMaps.class);
+    private static final long RETRY_SECONDS = 30;
+
+    private final GridConfig config;
+    private final NodeEngineImpl engine;
+    private final Scanners scanners;
+    private final int pieceBytes;
+    private final Thread reader = Scanners.THREADS.newThread(this::readUntilDone);
+    private final CompletableFuture<Boolean> firstTry = new CompletableFuture<>();
+
+    /** False marks a map that was destroyed while the names were being read. */
+    private final Map<String, Boolean> names = new ConcurrentHashMap<>();
+
+    UnopenedMaps(MemberCore core, Scanners scanners) {
+        this.config = core.config();
+        this.engine = core.member().engine();
+        this.scanners = scanners;
+        this.pieceBytes = core.heapLimits().query();
+    }
+
+    void putInto(Hooks hooks) throws ReflectiveOperationException {
+        hooks.maps().listAlso(() -> unopened().map(this::openedOnUse).toList());
+        hooks.messages()
+                .add(
+                        ClientMessages.Stage.UNOPENED_MAPS,
+                        (message, connection, next) ->
+                                message.getMessageType() == ClientGetDistributedObjectsCodec.REQUEST_MESSAGE_TYPE
+                                        ? new Listing(message, connection)
+                                        : next.create(message, connection));
+    }
+
+    void start() {
+        reader.start();
+    }
+
+    void destroyed(String map) {
+        if (reader.isAlive()) {
+            names.put(map, false);
+        } else {
+            names.remove(map);
+        }
+    }
+
+    private void readUntilDone() {
+        try {
+            while (!read()) {
+                TimeUnit.SECONDS.sleep(RETRY_SECONDS);
+            }
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean read() {
+        try {
+            config.tables().stream()
+                    .filter(GridMapConfig::isPlain)
+                    .flatMap(this::mapsWithRows)
+                    .forEach(map -> names.putIfAbsent(map, true));
+            return true;
+        } catch (RuntimeException failure) {
+            if (!reader.isInterrupted()) {
+                log.warn(
+                        "getDistributedObjects may lack maps that nobody has opened since the start. The member tries again: {}",
+                        failure.getMessage());
+            }
+            return false;
+        } finally {
+            firstTry.complete(true);
+        }
+    }
+
+    private Stream<String> mapsWithRows(GridMapConfig table) {
+        Stream<ShardScanner> shards = scanners.all().stream();
+        if (table.sharesTable()) {
+            return shards.flatMap(shard -> shard.run(table, new SharedTable(table.schema())::maps).stream())
+                    .filter(name -> config.map(name)
+                            .filter(map -> map.declaredAs().equals(table.declaredAs()))
+                            .isPresent());
+        }
+        Table.Scans rows = Table.of(table).scans(pieceBytes);
+        return shards.filter(shard -> shard.run(table, connection -> rows.hasMoreThan(connection, 0)))
+                .map(shard -> table.name());
+    }
+
+    private Stream<String> unopened() {
+        if (reader.isAlive() && engine.isRunning()) {
+            firstTry.join();
+        }
+        Collection<String> open = engine.getProxyService().getDistributedObjectNames(MapService.SERVICE_NAME);
+        return names.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(Map.Entry::getKey)
+                .filter(name -> !open.contains(name));
+    }
+
+    private DistributedObject openedOnUse(String name) {
+        return (DistributedObject) Proxy.newProxyInstance(
+                IMap.class.getClassLoader(), new Class<?>[] {IMap.class}, (proxy, method, arguments) -> {
+                    try {
+                        return switch (method.getName()) {
+                            case "getName" -> name;
+                            case "getServiceName" -> MapService.SERVICE_NAME;
+                            case "toString" -> "IMap{name='" + name + "'}";
+                            case "equals" -> arguments[0] instanceof IMap<?, ?> other && name.equals(other.getName());
+                            default ->
+                                method.invoke(engine.getHazelcastInstance().getMap(name), arguments);
+                        };
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+
+    /** A client takes a listed map for open, and never opens it. But only opening it registers the listeners of its configuration. */
+    private final class Listing extends GetDistributedObjectsMessageTask implements BlockingMessageTask {
+
+        Listing(ClientMessage request, Connection connection) {
+            super(request, engine.getNode(), connection);
+        }
+
+        @Override
+        protected Object call() throws Exception {
+            unopened()
+                    .filter(name -> {
+                        MapConfig map = engine.getConfig().findMapConfig(name);
+                        return !map.getEntryListenerConfigs().isEmpty()
+                                || !map.getPartitionLostListenerConfigs().isEmpty();
+                    })
+                    .forEach(engine.getHazelcastInstance()::getMap);
+            return super.call();
+        }
+    }
+
+    @Override
+    public void close() {
+        reader.interrupt();
+        firstTry.complete(true);
+    }
+}
