@@ -19,7 +19,7 @@ final class NoFaultsTortureTest {
                 "--key-format=any",
                 "--value-format=any",
                 "--clients=java,java,java,strategy",
-                "--keys=bulk,sum,locked,routed,timed,table,table-count,table-bulk,pattern-bulk,xa,table-rejected,masked-bulk,destroyed");
+                "--keys=bulk,sum,locked,routed,timed,table,table-count,table-bulk,pattern-bulk,xa,table-rejected,masked-bulk,plain-bulk,destroyed");
 
         assertThat(report.path("keyFormat").asText()).isEqualTo("any");
         assertThat(report.path("valueFormat").asText()).isEqualTo("any");

@@ -13,6 +13,7 @@ public record CallsByMap(
         GridCalls orders,
         GridCalls carts,
         GridCalls masked,
+        GridCalls plain,
         Supplier<GridCalls> destroyed)
         implements GridCalls {
 
@@ -27,6 +28,7 @@ public record CallsByMap(
                 open.apply(MapName.ORDERS.text(), ValueTexts.ORDER),
                 open.apply(MapName.CARTS.text(), values),
                 open.apply(MapName.MASKED.text(), values),
+                open.apply(MapName.PLAIN.text(), values),
                 () -> open.apply(MapName.DESTROYED.text(), values));
     }
 
@@ -38,6 +40,7 @@ public record CallsByMap(
             case ORDERS -> orders.call(request);
             case CARTS -> carts.call(request);
             case MASKED -> masked.call(request);
+            case PLAIN -> plain.call(request);
             case DESTROYED -> destroyed.get().call(request);
         };
     }

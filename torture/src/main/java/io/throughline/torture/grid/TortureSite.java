@@ -31,6 +31,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
               timed: {%1$s, entry-ttl: row, whole-map-calls: stored}
               orders: {table: %3$s, shard: %4$s, value-format: json%5$s}
               masked: {%1$s%5$s}
+              plain: {%1$s, semantics: plain}
               destroyed: {%1$s%5$s}
               "cart*": {%1$s, schema: carts%5$s}
             read: {from: %2$s}

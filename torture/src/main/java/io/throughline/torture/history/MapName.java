@@ -16,6 +16,8 @@ public enum MapName {
     CARTS,
     /** Has an interceptor, which stores each value with a {@linkplain Masks mask}. */
     MASKED,
+    /** Has {@code semantics: plain}, so an application's {@code evict} is a delete. */
+    PLAIN,
     /** Is destroyed again and again while it is in use. */
     DESTROYED;
 

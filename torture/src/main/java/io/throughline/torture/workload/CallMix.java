@@ -101,6 +101,16 @@ final class CallMix {
             many(5, Call.TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE),
             one(10, Call.EVICT, Verb.KEEP));
 
+    /** For a plain map, where {@code setTtl} would end the entry. */
+    static final CallMix PLAIN = new CallMix(
+            4,
+            one(35, Call.SINGLE, Verb.GET, Verb.PUT, Verb.SWAP, Verb.CREATE, Verb.REMOVE),
+            many(15, Call.GET_ALL, Verb.GET),
+            many(10, Call.PUT_ALL, Verb.PUT),
+            many(20, Call.EXECUTE_ON_KEYS, Verb.GET, Verb.CREATE, Verb.SWAP, Verb.REMOVE),
+            many(5, Call.TRANSACTION, Verb.PUT, Verb.PUT, Verb.REMOVE),
+            one(15, Call.EVICT, Verb.REMOVE));
+
     /** Increments of few keys, so that a {@code destroy} meets some that wait for each other. */
     static final CallMix DESTROYED = new CallMix(
             2,

@@ -2,7 +2,10 @@ package io.throughline.torture.workload;
 
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.Request;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
@@ -154,6 +157,19 @@ enum Turn {
         @Override
         void take(Hands hands, String group, Random random, Supplier<String> fresh) {
             hands.perform(CallMix.MASKED.draw(group, random, fresh));
+        }
+    },
+    PLAIN {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            hands.perform(CallMix.PLAIN.draw(group, random, fresh));
+        }
+    },
+    /** Deletes a key of a plain map by {@code evict}. */
+    EVICT {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(new Request(Call.EVICT, Map.of(key, new Action.Remove())));
         }
     },
     DESTROYED {

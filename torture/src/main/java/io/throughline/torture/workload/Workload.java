@@ -48,6 +48,10 @@ public enum Workload {
     TABLE_REJECTED("table-rejected", Circle.CACHE, Turn.REJECTED, MapName.ORDERS),
     MASKED_BULK("masked-bulk", Circle.CACHE, Turn.MASKED, MapName.MASKED),
     SHARED_MASKED("masked-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.MASKED),
+    SHARD_PLAIN("plain-direct", Circle.SHARD, Turn.REGISTER, MapName.PLAIN),
+    SHARED_PLAIN("plain-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.PLAIN),
+    PLAIN_ONCE("plain-once", Circle.ALL, Turn.ONCE, MapName.PLAIN),
+    PLAIN_BULK("plain-bulk", Circle.CACHE, Turn.PLAIN, MapName.PLAIN),
     DESTROYED("destroyed", Circle.CACHE, Turn.DESTROYED, MapName.DESTROYED),
     /** Here the row decides, so a program that adds by SQL can take part. */
     TABLE_COUNTER("table-count", Circle.ROW, Turn.INCREMENT, MapName.ORDERS),
@@ -73,10 +77,12 @@ public enum Workload {
     /** One in so many turns of a plain client on the SQL client's keys is a write, so that some kept entries come from puts. */
     private static final int WRITE_EVERY = 300;
 
+    private static final int EVICT_EVERY = 15;
+
     private static final long SQL_GENERATION_NANOS = 60_000_000_000L;
 
     private static final Set<Turn> GROUPED =
-            Set.of(Turn.BULK, Turn.SUM, Turn.LOCKED, Turn.XA, Turn.REJECTED, Turn.MASKED, Turn.DESTROYED);
+            Set.of(Turn.BULK, Turn.SUM, Turn.LOCKED, Turn.XA, Turn.REJECTED, Turn.MASKED, Turn.PLAIN, Turn.DESTROYED);
 
     private enum Circle {
         CACHE,
@@ -206,6 +212,9 @@ public enum Workload {
         if (circle == Circle.SQL) {
             boolean writes = kind == ClientKind.SQL || (Circle.CACHE.takes(kind) && random.nextInt(WRITE_EVERY) == 0);
             return writes ? Turn.WRITE : turn;
+        }
+        if (this == SHARED_PLAIN && Circle.CACHE.takes(kind) && random.nextInt(EVICT_EVERY) == 0) {
+            return Turn.EVICT;
         }
         boolean invalid =
                 circle != Circle.ROW && map == MapName.ORDERS && !isGrouped() && random.nextInt(INVALID_EVERY) == 0;

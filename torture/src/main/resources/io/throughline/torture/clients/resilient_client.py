@@ -161,7 +161,7 @@ def main():
         default_int_type=IntType.LONG,
         compact_serializers=[KEY_SERIALIZER, *VALUE_SERIALIZERS],
     )
-    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked")}
+    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked", "plain")}
     calls = Calls(maps, int(origin), VALUES[values])
     one_line_at_a_time = threading.Lock()
 
