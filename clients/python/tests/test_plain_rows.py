@@ -64,7 +64,7 @@ def test_a_condition_that_a_member_decides_keeps_the_row(open_resilient: Open, g
 def test_a_client_of_an_earlier_release_cannot_start(release: str, grid: GridUnderTest, tmp_path: Path) -> None:
     library = tmp_path / "client.zip"
     archive = ["git", "archive", "--output", str(library), f"{release}:clients/python", "throughline"]
-    if subprocess.run(archive, cwd=Path(__file__).parents[3]).returncode:
+    if subprocess.run(archive, cwd=Path(__file__).parents[3], check=False).returncode:
         pytest.skip(f"a shallow clone lacks commit {release}")
     settings = yaml.safe_load(changed_settings(grid))
     file = tmp_path / "throughline.yaml"
@@ -77,5 +77,6 @@ def test_a_client_of_an_earlier_release_cannot_start(release: str, grid: GridUnd
         env={**os.environ, "PYTHONPATH": str(library)},
         capture_output=True,
         text=True,
+        check=False,
     )
     assert "this grid has plain maps, so it needs Throughline 0.3.0 or later" in started.stderr

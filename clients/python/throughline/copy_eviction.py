@@ -6,7 +6,11 @@ from typing import Any
 
 from hazelcast.future import Future
 from hazelcast.protocol.builtin import DataCodec, FixSizedTypesCodec, StringCodec
-from hazelcast.protocol.client_message import REQUEST_HEADER_SIZE, OutboundMessage, create_initial_buffer
+from hazelcast.protocol.client_message import (
+    REQUEST_HEADER_SIZE,
+    OutboundMessage,
+    create_initial_buffer,
+)
 from hazelcast.proxy.map import MapFeatNearCache
 from hazelcast.serialization.bits import LONG_SIZE_IN_BYTES
 from hazelcast.serialization.data import Data

@@ -87,6 +87,10 @@ enum Sabotage {
     /** An expired row counts as an entry until it is purged. */
     ROW_EXPIRY(Run.of("none").with(3, "java", "timed"), Map.of("expires_at > now())]]", "expires_at IS NOT NULL)]]")),
 
+    /** A resilient client's eviction counts as an application's, and deletes the row of a plain map. */
+    EVICTION_MARK(
+            Run.of("none").with(3, "resilient", "plain-direct"),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/access/CopyEviction", "isMarked")),
     /** Whole-map calls leave out the rows of some partitions. */
     SHORT_SCAN(
             Run.of("none").with(3, "java", "timed"),
