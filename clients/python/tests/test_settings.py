@@ -235,6 +235,7 @@ def test_a_map_has_the_semantics_of_the_grid_unless_it_has_its_own(tmp_path: Pat
     settings = read(tmp_path, GOOD + "  old: {value-format: text, semantics: cache}\nsemantics: plain\nundeclared-maps: store\n")
     found = {name: (settings.map(name).plain, settings.map(name).rows_expire) for name in ("kv", "old", "undeclared")}
     assert found == {"kv": (True, True), "old": (False, False), "undeclared": (True, True)}
+    assert [settings.map(name).max_value_bytes >> 20 for name in found] == [16, 1, 16]
 
 
 @pytest.mark.parametrize("setting", ["whole-map-calls: memory", "entry-ttl: memory", "keep-for: 1h", "refresh-ahead: 0.8", "table: t"])

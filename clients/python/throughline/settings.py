@@ -21,6 +21,7 @@ from throughline.table_shape import TableShape
 from throughline.yaml_section import Section
 
 _MAX_VALUE_BYTES = 1 << 20
+_PLAIN_MAX_VALUE_BYTES = 16 << 20
 _TLS = ["disable", "prefer", "require", "verify-ca", "verify-full"]
 _SHARD = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
 _SCHEMA = re.compile(r"(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}")
@@ -336,7 +337,7 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
             name=name,
             value_format=ValueFormat(value_format) if value_format in _FORMATS else ValueFormat.TEXT,
             schema=_schema(name, settings),
-            max_value_bytes=settings.number("max-value-bytes", _MAX_VALUE_BYTES, 1, 64 << 20),
+            max_value_bytes=settings.number("max-value-bytes", _PLAIN_MAX_VALUE_BYTES if plain else _MAX_VALUE_BYTES, 1, 64 << 20),
             read_from=_read_from(settings, "read-from", read_from),
             key_format=_key_format(settings),
             shares_table=is_pattern,
@@ -352,7 +353,7 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
             "*",
             ValueFormat.ANY,
             "undeclared_maps",
-            _MAX_VALUE_BYTES,
+            _PLAIN_MAX_VALUE_BYTES if plain_by_default else _MAX_VALUE_BYTES,
             read_from,
             KeyFormat.ANY,
             shares_table=True,

@@ -18,6 +18,9 @@ final class MapsReader {
     private static final Bounds<Integer> MAX_VALUE_BYTES = new Bounds<>(
             MIB, 1, 64 * MIB, "a value is in memory on three members and travels in one statement with others");
 
+    /** One such value must always fit. With more, that would raise the limits for calls in the default heap of 512 MB (HeapLimits). */
+    private static final int PLAIN_MAX_VALUE_BYTES = 16 * MIB;
+
     /** Earlier, what is read much is loaded more than twice as often; later, there is no time to. */
     private static final Bounds<Double> REFRESH_AHEAD = new Bounds<>(
             0.0, 0.5, 0.95, "the share of its time to live after which an entry that is read is loaded anew");
@@ -73,7 +76,7 @@ final class MapsReader {
                 MapPattern.ALL.toString(),
                 ValueFormat.ANY,
                 GridMapConfig.UNDECLARED_SCHEMA,
-                MAX_VALUE_BYTES.fallback(),
+                defaultMaxValueBytes(semantics),
                 readFrom,
                 REFRESH_AHEAD.fallback(),
                 InitialLoad.NONE,
@@ -123,6 +126,9 @@ final class MapsReader {
         InitialLoad initialLoad = section.choice("initial-load", InitialLoad.NONE);
         KeyFormat keyFormat = section.choice("key-format", KeyFormat.TEXT);
         Semantics own = semanticsOf(section);
+        if (!section.has("max-value-bytes")) {
+            maxValueBytes = defaultMaxValueBytes(own);
+        }
         WholeMapCalls calls = section.choice("whole-map-calls", defaultWholeMapCalls(own));
         EntryTtl ttl = section.choice("entry-ttl", defaultEntryTtl(own));
         OutsideWrites outside = section.choice(
@@ -173,6 +179,10 @@ final class MapsReader {
             return Semantics.CACHE;
         }
         return own;
+    }
+
+    private static int defaultMaxValueBytes(Semantics ofMap) {
+        return ofMap == Semantics.PLAIN ? PLAIN_MAX_VALUE_BYTES : MAX_VALUE_BYTES.fallback();
     }
 
     private WholeMapCalls defaultWholeMapCalls(Semantics ofMap) {

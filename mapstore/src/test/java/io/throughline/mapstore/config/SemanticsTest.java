@@ -92,4 +92,18 @@ class SemanticsTest {
                 .isInstanceOf(GridConfigException.class)
                 .hasMessageContainingAll("semantics", "stock", "plain", "cache");
     }
+
+    @Test
+    void a_plain_map_takes_larger_values_unless_it_has_its_own_limit() {
+        GridConfig config = read("""
+                  old: {value-format: text, semantics: cache}
+                  small: {value-format: text, max-value-bytes: 10}
+                semantics: plain
+                undeclared-maps: store
+                """);
+
+        assertThat(List.of("kv", "undeclared", "old", "small"))
+                .map(name -> config.map(name).orElseThrow().maxValueBytes())
+                .containsExactly(16 << 20, 16 << 20, 1 << 20, 10);
+    }
 }
