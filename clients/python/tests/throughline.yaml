@@ -16,6 +16,7 @@ maps:
   codes: {value-format: text, entry-ttl: row}
   plain_rows: {value-format: text, semantics: plain}
   "scanned-*": {value-format: text, whole-map-calls: stored}
+  "results-*": {key-format: any, value-format: any, semantics: plain, schema: results}
   "orders-*": {key-format: long, value-format: text}
   # The table of undeclared-maps: store, which this grid cannot have because other tests need a refusal.
   "stored-*": {key-format: any, value-format: any, schema: undeclared_maps}

@@ -124,8 +124,8 @@ _NEW_END = (
 
 # Without these settings, the table's constraints refuse a write that could leave an old end or lifetime in its row (sql/expiry).
 _KNOWS_EXPIRY = (
-    "[[ AND set_config('throughline.entry_ttl', {table_text}, true) IS NOT NULL]]"
-    "<[ AND set_config('throughline.plain', {table_text}, true) IS NOT NULL]>"
+    "[[ AND (SELECT set_config('throughline.entry_ttl', {table_text}, true)) IS NOT NULL]]"
+    "<[ AND (SELECT set_config('throughline.plain', {table_text}, true)) IS NOT NULL]>"
 )
 
 # A millisecond below the deadline, so that the write itself still passes. Locks the row, or makes a tombstone.

@@ -22,6 +22,8 @@ public record Expiry(Change change, long ttlMillis, long maxIdleMillis) {
     public enum Change {
         /** The write replaces both the value and the end. */
         WITH_VALUE,
+        /** The same, and nobody needs to hear whether the old entry had expired. That saves a statement. */
+        UNHEARD,
         /** The write replaces the value of an existing entry, which keeps its end. */
         KEPT,
         /** The write replaces the end of an existing entry, and has no value. */

@@ -68,6 +68,7 @@ public final class WriteStatement {
             return switch (row.expiry().change()) {
                 case WITH_VALUE ->
                     row.table().has(Trait.ROW_ENDS) ? List.of(EXPIRE, ofPutOrDelete(row)) : List.of(ofPutOrDelete(row));
+                case UNHEARD -> List.of(ofPutOrDelete(row));
                 case KEPT -> List.of(row.isConditional() ? CONDITIONAL : CHANGE_VALUE);
                 case ALONE -> List.of(CHANGE_END);
                 case REACHED -> List.of(EXPIRE);

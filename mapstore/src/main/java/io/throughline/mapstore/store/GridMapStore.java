@@ -287,7 +287,8 @@ public final class GridMapStore
             }
             ColumnValue column = value == null ? null : row.check(value);
             return new PendingWrite(
-                    new RowWrite(row, column, attempt, timed.expiry(), attempt == null ? expected : Fingerprint.ANY),
+                    new RowWrite(
+                            row, column, attempt, map.expiryOf(timed), attempt == null ? expected : Fingerprint.ANY),
                     map.writeTimeout());
         } catch (ThroughlineException e) {
             throw refusals().answer(e);

@@ -9,9 +9,11 @@ import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.Evictions;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
@@ -33,6 +35,7 @@ public final class MapWiring {
     private final Supplier<Table> table;
     private final OpenedAttempts attempts;
     private final Evictions evictions;
+    private final MemberMaps maps;
     private final List<MapFeature> features;
 
     /** Chooses the map's features among those of its member. */
@@ -41,6 +44,7 @@ public final class MapWiring {
         this.table = table;
         this.attempts = OpenedAttempts.of(core.member().hazelcast());
         this.evictions = new Evictions(core.member());
+        this.maps = new MemberMaps(core.member());
         this.features = available.stream()
                 .map(feature -> feature.forMap(this))
                 .filter(Objects::nonNull)
@@ -121,6 +125,16 @@ public final class MapWiring {
                             "Correct the row, omit the column, or use value-format: json.",
                             null);
         }
+    }
+
+    /** A write to a plain map looks for an expired entry in its row only if a listener would hear of it. */
+    Expiry expiryOf(TimedWrite write) {
+        Expiry expiry = write.expiry();
+        return table().has(Table.Trait.PLAIN)
+                        && expiry.change() == Expiry.Change.WITH_VALUE
+                        && !maps.hasExpiryListener(table().map())
+                ? new Expiry(Expiry.Change.UNHEARD, expiry.ttlMillis(), expiry.maxIdleMillis())
+                : expiry;
     }
 
     Duration writeTimeout() {

@@ -20,14 +20,17 @@ final class EntriesEnds implements Table.Ends {
     /**
      * An expired row becomes a tombstone, so it goes on refusing late attempts. A row that another session has locked is left for the
      * next purge. {@code coalesce} hides the index on {@code expires_at}, through which each batch could read all expired rows.
+     * Each key gets its own search, because a join that was planned for a small table would go on reading all rows while it grows.
      */
     private static final String EXPIRE = """
-            WITH expired (<<old_map, >>old_key, old_value) AS MATERIALIZED (
-                SELECT <<map, >>key, value FROM {table}
-                WHERE {keys} AND value IS NOT NULL AND coalesce(expires_at <= now(), false) AND %s
-                FOR NO KEY UPDATE SKIP LOCKED)
+            WITH expired AS MATERIALIZED (
+                SELECT place, old_value FROM unnest(<<?::text[], >>?::{key}[]) AS wanted (<<wanted_map, >>wanted_key),
+                LATERAL (SELECT ctid AS place, value AS old_value FROM {table}
+                         WHERE <<map = wanted_map AND >>key = wanted_key AND value IS NOT NULL AND coalesce(expires_at <= now(), false)
+                         FOR NO KEY UPDATE SKIP LOCKED) AS entry
+                WHERE %s)
             UPDATE {table} SET value = NULL, expires_at = NULL, written_at = clock_timestamp()
-            FROM expired WHERE {keys} AND <<map = old_map AND >>key = old_key
+            FROM expired WHERE ctid = ANY (ARRAY(SELECT place FROM expired)) AND ctid = place
             RETURNING key, %s<<, map>>""";
 
     /**
@@ -62,7 +65,7 @@ final class EntriesEnds implements Table.Ends {
 
     @Override
     public Sql expire(List<RowWrite> rows) {
-        return layout.withKeysOf(layout.withKeysOf(Sql.of(expire), rows), rows);
+        return layout.withKeysOf(Sql.of(expire), rows);
     }
 
     @Override

@@ -45,9 +45,13 @@ record EntriesLayout(
     private static final String LIVE =
             "%1$svalue IS NOT NULL[[ AND (%1$sexpires_at IS NULL OR %1$sexpires_at > now())]]";
 
-    /** Without these settings, the constraints of {@code sql/expiry} refuse a write that could leave an old end or lifetime in its row. */
-    private static final String KNOWS_ENDS = "[[ AND set_config('throughline.entry_ttl', '{table}', true) IS NOT NULL]]"
-            + "<[ AND set_config('throughline.plain', '{table}', true) IS NOT NULL]>";
+    /**
+     * Without these settings, the constraints of {@code sql/expiry} refuse a write that could leave an old end or lifetime in its row.
+     * A subquery runs once, and not for each row.
+     */
+    private static final String KNOWS_ENDS =
+            "[[ AND (SELECT set_config('throughline.entry_ttl', '{table}', true)) IS NOT NULL]]"
+                    + "<[ AND (SELECT set_config('throughline.plain', '{table}', true)) IS NOT NULL]>";
 
     private static final String CLOCK = "clock_timestamp()";
 

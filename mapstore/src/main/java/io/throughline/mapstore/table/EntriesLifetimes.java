@@ -40,7 +40,10 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
             "SELECT ctid::text<<, map>> FROM {table} WHERE max_idle_ms IS NULL AND partition = ANY (?) LIMIT "
                     + ROWS_EACH_STEP;
 
-    /** An end that SQL has set becomes the time to live. Nobody knows when the row was last read, so its idle time begins now. */
+    /**
+     * An end that SQL has set becomes the time to live. Nobody knows when the row was last read, so its idle time begins now.
+     * {@code num_nulls} hides the index of the incomplete rows, through which each step would read them all.
+     */
     private static final String COMPLETE = """
             UPDATE {table} SET (ttl_ms, max_idle_ms, expires_at) = (
                 SELECT ttl, idle, CASE WHEN value IS NOT NULL THEN least(expires_at, %s) END
@@ -49,7 +52,7 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
                                   WHEN isfinite(expires_at) THEN greatest(1, ceil(extract(epoch FROM expires_at - ttl_start) * 1000))::bigint
                                   ELSE 0 END, ?::bigint) AS given (ttl, idle))
             WHERE ctid = ANY (ARRAY(
-                SELECT ctid FROM {table} WHERE ctid = ANY (?::tid[]) AND max_idle_ms IS NULL<< AND (map = ?) IS TRUE>> FOR NO KEY UPDATE SKIP LOCKED))""";
+                SELECT ctid FROM {table} WHERE ctid = ANY (?::tid[]) AND num_nulls(max_idle_ms) = 1<< AND (map = ?) IS TRUE>> FOR NO KEY UPDATE SKIP LOCKED))""";
 
     @Override
     public List<RowAddress> renew(Connection connection, List<RowAddress> rows) throws SQLException {

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.table;
 
-import io.throughline.mapstore.row.ColumnType;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.LongKey;
 import java.sql.Connection;
@@ -50,7 +49,7 @@ record EntriesLongKeys(EntriesLayout layout) {
                         ofLongKeys.stream()
                                 .map(row -> (short) row.address().partition())
                                 .toArray(Short[]::new))
-                .withArray(ColumnType.BYTEA, wholeKeys);
+                .withArray(layout.key(), wholeKeys);
     }
 
     Sql reserve(RowAddress row, String condition) {

@@ -24,12 +24,12 @@ final class EntriesReads implements Table.Reads {
 
     /** {@code least} ignores the null of a permanent row. Subtracting the timestamps themselves would fail for {@code infinity}. */
     private static final String TTL =
-            "[[, ceil(least(extract(epoch FROM expires_at) - extract(epoch FROM now()), 2147483647) * 1000)::bigint AS ttl]]";
+            "[[, ceil(least(date_part('epoch', expires_at) - date_part('epoch', now()), 2147483647) * 1000)::bigint AS ttl]]";
 
     /** An end that SQL has set stands in place of the map's time to live. */
     private static final String LIFETIME =
             "<[, coalesce(ttl_ms, -(expires_at IS NULL)::int) AS ttl_ms, coalesce(max_idle_ms, -1) AS max_idle_ms,"
-                    + " (extract(epoch FROM now() - ttl_start) * 1000)::bigint AS age]>";
+                    + " (date_part('epoch', now() - ttl_start) * 1000)::bigint AS age]>";
 
     private final EntriesLayout layout;
     private final String onStandby;

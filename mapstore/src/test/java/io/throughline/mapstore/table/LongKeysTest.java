@@ -184,6 +184,15 @@ class LongKeysTest {
 
         grid.database().execute(shardOf(key), endIn.formatted(0));
         soon().until(() -> expired.contains(key));
+
+        // No purge finds a row of this partition, so the write that replaces it must announce its end.
+        map.set(key, "idle");
+        grid.database()
+                .execute(
+                        shardOf(key),
+                        "UPDATE " + table + " SET partition = 999, expires_at = now() WHERE value = 'idle'");
+        map.set(key, "new");
+        soon().until(() -> expired.size() == 2);
     }
 
     @ParameterizedTest

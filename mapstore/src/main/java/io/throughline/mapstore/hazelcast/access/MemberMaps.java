@@ -65,6 +65,17 @@ public final class MemberMaps {
                 .toList();
     }
 
+    /** Tells whether any listener or query cache may want to hear of a map's expired entries. */
+    public boolean hasExpiryListener(String map) {
+        for (EventRegistration listener : engine.getEventService().getRegistrations(MapService.SERVICE_NAME, map)) {
+            if (!(listener.getFilter() instanceof EventListenerFilter filter)
+                    || filter.eval(EntryEventType.EXPIRED.getType())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns this member's statistics of a map. Unlike {@code getMap}, it does not create the map on the whole cluster. */
     public LocalMapStats statistics(String map) {
         return context().getLocalMapStatsProvider().createLocalMapStats(map);
