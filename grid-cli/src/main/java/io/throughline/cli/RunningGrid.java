@@ -142,14 +142,18 @@ public final class RunningGrid {
 
     /** @throws CommandFailed if the application's settings keep the map in memory, which only the members know */
     public void requireStored(HazelcastInstance client, String map) {
-        Optional<String> obstacle;
-        try {
-            obstacle = MapStorage.whyNotStored(client, config, map);
-        } catch (HazelcastException e) {
-            throw new CommandFailed(ExitCode.FAILED, "Nothing was done, because " + e.getMessage() + ".", e);
-        }
+        Optional<String> obstacle = whyNotStored(client, map);
         if (obstacle.isPresent()) {
             throw new CommandFailed(ExitCode.USAGE, "Nothing was done: " + obstacle.get() + ".");
+        }
+    }
+
+    /** @throws CommandFailed if no member answers */
+    public Optional<String> whyNotStored(HazelcastInstance client, String map) {
+        try {
+            return MapStorage.whyNotStored(client, config, map);
+        } catch (HazelcastException e) {
+            throw new CommandFailed(ExitCode.FAILED, "Nothing was done, because " + e.getMessage() + ".", e);
         }
     }
 

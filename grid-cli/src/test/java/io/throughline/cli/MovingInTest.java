@@ -113,8 +113,7 @@ class MovingInTest {
                 2,
                 23,
                 SETTINGS,
-                yaml -> yaml.replace(
-                        "\n  map:\n", "\n  map:\n    \"text-*\": {time-to-live-seconds: 3600, backup-count: 2}\n"));
+                yaml -> yaml.replace("\n  map:\n", "\n  map:\n    \"text-*\": {time-to-live-seconds: 3600}\n"));
         this.running = RunningGrid.in(GridDirectory.at(grid.directory()));
         this.client = running.connect();
         Config config = new Config()

@@ -256,6 +256,7 @@ final class ImportCommand implements Callable<Integer> {
                 wanted != FileFormat.NDJSON && decoder.fileValues().isJson());
         HazelcastInstance client = running.connect();
         try {
+            running.requireStored(client, target.name());
             ImportJob job = new ImportJob(
                     new ImportFile(file, wanted, encoding, decoder, csv, limit),
                     client,

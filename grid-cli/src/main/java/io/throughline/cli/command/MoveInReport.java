@@ -98,10 +98,7 @@ record MoveInReport(MoveIn.Report report, MoveIn.Options options) {
             return "The grid keeps the keys that the source lacks. --delete removes them.";
         }
         if (!options.dryRun()) {
-            return "If entries have changed during the copy, stop the applications that write, and run the command again."
-                    + (kind == Kind.MISSING
-                            ? " If they stay missing, './grid status' tells whether the members store that map."
-                            : "");
+            return "If entries have changed during the copy, stop the applications that write, and run the command again.";
         }
         return "Without --dry-run, the command would "
                 + (kind == Kind.MISSING

@@ -89,6 +89,7 @@ public final class MoveIn {
                         false));
             } else {
                 obstacle(map, rows)
+                        .or(() -> grid.whyNotStored(members, map))
                         .ifPresentOrElse(
                                 reason -> skipped.add(new SkippedMap(map, reason, source.size(map) > 0)),
                                 () -> tables.add(checked(map, source, rows)));
