@@ -1,9 +1,11 @@
 package io.throughline.spring;
 
 import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.client.config.ClientConfigRecognizer;
 import com.hazelcast.client.config.XmlClientConfigBuilder;
 import com.hazelcast.client.config.YamlClientConfigBuilder;
 import com.hazelcast.config.Config;
+import com.hazelcast.config.ConfigStream;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.ManagedContext;
 import io.throughline.mapstore.GridConfigException;
@@ -57,12 +59,27 @@ record BootSettings(ApplicationContext application, ThroughlineProperties proper
     }
 
     ClientConfig ofClient() {
-        ClientConfig config = named(
-                        (file, content) -> String.valueOf(file.getFilename()).matches(".*\\.ya?ml")
-                                ? new YamlClientConfigBuilder(content).build()
-                                : new XmlClientConfigBuilder(content).build())
+        ClientConfig config = named(BootSettings::readClient)
                 .orElseGet(() -> hasUsual("hazelcast-client") ? ClientConfig.load() : clientOfGrid());
         return config.setClassLoader(application.getClassLoader());
+    }
+
+    /** Hazelcast would read a member's YAML as a client with all defaults, which then looks for a cluster for ever. */
+    private static ClientConfig readClient(Resource file, InputStream content) throws IOException {
+        boolean ofClient;
+        try {
+            ofClient = new ClientConfigRecognizer()
+                    .isRecognized(new ConfigStream(content, Math.toIntExact(file.contentLength()) + 1));
+        } catch (Exception e) {
+            throw new IOException(e);
+        }
+        if (!ofClient) {
+            throw new IOException(
+                    "its root is not hazelcast-client. If it is a member's file, set throughline.mode to member");
+        }
+        return String.valueOf(file.getFilename()).matches(".*\\.ya?ml")
+                ? new YamlClientConfigBuilder(file.getURL()).build()
+                : new XmlClientConfigBuilder(file.getURL()).build();
     }
 
     private ClientConfig clientOfGrid() {

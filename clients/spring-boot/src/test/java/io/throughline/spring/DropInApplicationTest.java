@@ -3,6 +3,7 @@ package io.throughline.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
@@ -36,6 +37,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.FileSystemUtils;
 
@@ -125,10 +127,8 @@ class DropInApplicationTest {
             thread.setContextClassLoader(loader);
             addCustomizer(context);
             context.refresh();
-            var noCaches = new ThroughlineProperties.Cache(List.of(), Map.of(), Duration.ZERO);
 
-            Config config = new BootSettings(context, new ThroughlineProperties(Mode.MEMBER, folder, null, noCaches))
-                    .ofMember();
+            Config config = settingsOf(context, Mode.MEMBER).ofMember();
 
             assertTakenAsByBoot(config);
             assertThat(config.getClassLoader()).isSameAs(loader);
@@ -147,8 +147,33 @@ class DropInApplicationTest {
     @Test
     void a_members_settings_are_not_ignored_when_the_mode_was_forgotten() {
         assertThatThrownBy(() -> run(WithConfigBean.class)).rootCause().hasMessageContaining("Set throughline.mode");
-        assertThatThrownBy(() -> run(WithFile.class, "--spring.hazelcast.config=" + ownFile.toUri()))
-                .hasStackTraceContaining("cannot be used with throughline.mode CLIENT");
+    }
+
+    /** No client starts here, because one with default settings would look for a cluster for ever. */
+    @Test
+    void a_client_takes_its_own_file_and_refuses_a_members() throws IOException {
+        Path client = Files.writeString(resources.resolve("client.yml"), "hazelcast-client: {cluster-name: shop}");
+
+        assertThat(clientSettings(client).getClusterName()).isEqualTo("shop");
+        assertThatThrownBy(() -> clientSettings(ownFile)).hasMessageContaining("set throughline.mode to member");
+    }
+
+    private ClientConfig clientSettings(Path file) {
+        try (var context = new GenericApplicationContext()) {
+            context.getEnvironment()
+                    .getPropertySources()
+                    .addFirst(new MapPropertySource(
+                            "test",
+                            Map.of("spring.hazelcast.config", file.toUri().toString())));
+            return settingsOf(context, Mode.CLIENT).ofClient();
+        }
+    }
+
+    private BootSettings settingsOf(GenericApplicationContext context, Mode mode) {
+        return new BootSettings(
+                context,
+                new ThroughlineProperties(
+                        mode, folder, null, new ThroughlineProperties.Cache(List.of(), Map.of(), Duration.ZERO)));
     }
 
     private static void assertTakenAsByBoot(Config config) {
