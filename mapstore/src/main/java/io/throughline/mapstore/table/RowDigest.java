@@ -1,6 +1,5 @@
 package io.throughline.mapstore.table;
 
-import io.throughline.mapstore.row.ColumnType;
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.TimeToLive;
@@ -38,7 +37,7 @@ public record RowDigest(String sha256, EntryEnd end) {
 
     /** Leaves out the keys that are absent. */
     public static Map<Key, RowDigest> read(Connection connection, Table table, List<Key> keys) throws SQLException {
-        String bytes = table.valueType().column() == ColumnType.BYTEA ? "value" : "convert_to(value::text, 'UTF8')";
+        String bytes = table.valueType().column().asBytes("value");
         String times = (table.has(Table.Trait.ROW_ENDS) ? ", ttl" : ", 0")
                 + (table.has(Table.Trait.PLAIN) ? ", max_idle_ms, ttl_ms, age" : ", 0, 0, 0");
         Sql sql = table.reads()
