@@ -85,7 +85,8 @@ final class ConfiguredMaps {
     }
 
     void start(List<ShardPool> shards) {
-        log.info("The maps of this member (docs/guides/map-settings.md):{}", MapReport.table(settings.ofStart(), grid));
+        log.info("The maps of this member (docs/guides/map-settings.md):");
+        MapReport.table(settings.ofStart(), grid).forEach(line -> log.info("{}", line));
         if (hasPlainMaps()) {
             member.repeat(this::compareLifetimes, Duration.ofSeconds(1));
         }
@@ -122,7 +123,7 @@ final class ConfiguredMaps {
         if (!map.startsWith("__")
                 && !entry.getName().equals(GivenSettings.DEFAULT)
                 && !entriesOfStart.contains(entry.getName())) {
-            log.info("A map was configured at run time:{}", MapReport.of(map, entry, grid));
+            log.info("A map was configured at run time: {}", MapReport.of(map, entry, grid));
         }
     }
 

@@ -26,8 +26,8 @@ public final class MapReport {
 
     private MapReport() {}
 
-    /** Returns the table for the start log. */
-    public static String table(Config hazelcast, GridConfig grid) {
+    /** Returns the lines of the table for the start log, which joins the lines of one message. */
+    public static List<String> table(Config hazelcast, GridConfig grid) {
         List<StoredMap> stored = StoredMap.allOf(hazelcast, grid);
         List<Line> lines = new ArrayList<>();
         for (StoredMap map : stored) {
@@ -58,11 +58,13 @@ public final class MapReport {
         return format(lines);
     }
 
-    /** Returns the same table for one map. */
+    /** Returns the same about one map, in one line. */
     public static String of(String map, MapConfig entry, GridConfig grid) {
-        return format(List.of(grid.map(map)
+        Line line = grid.map(map)
                 .map(declaration -> storedLine(map, entry, declaration, grid))
-                .orElseGet(() -> memoryLine(map, grid.whyLeftInMemory(map)))));
+                .orElseGet(() -> memoryLine(map, grid.whyLeftInMemory(map)));
+        return shown(map + ". Stored: " + line.stored() + ". " + String.join(" ", line.differences()))
+                .strip();
     }
 
     private static Line line(String map, MapConfig entry, @Nullable GridMapConfig declaration, GridConfig grid) {
@@ -125,19 +127,19 @@ public final class MapReport {
         return new Line(map, (plain ? "plain" : "cache") + " (" + declaration.setting() + ")", differences);
     }
 
-    private static String format(List<Line> ofMaps) {
+    private static List<String> format(List<Line> ofMaps) {
         List<Line> lines = new ArrayList<>(ofMaps);
         lines.add(0, new Line("map", "stored", List.of("what differs")));
-        String columns = "\n  %-" + width(lines, Line::map) + "s  %-" + width(lines, Line::stored) + "s  %s";
-        StringBuilder table = new StringBuilder();
+        String columns = "  %-" + width(lines, Line::map) + "s  %-" + width(lines, Line::stored) + "s  %s";
+        List<String> table = new ArrayList<>();
         for (Line line : lines) {
-            table.append(columns.formatted(
+            table.add(columns.formatted(
                     shown(line.map()),
                     line.stored(),
                     shown(line.differences().stream().findFirst().orElse("-"))));
-            line.differences().stream().skip(1).forEach(more -> table.append(columns.formatted("", "", shown(more))));
+            line.differences().stream().skip(1).forEach(more -> table.add(columns.formatted("", "", shown(more))));
         }
-        return table.toString();
+        return table;
     }
 
     /** Any client can choose a name. */

@@ -349,10 +349,7 @@ class ConfiguredMapsTest {
 
     @Test
     void the_start_logs_one_table() {
-        assertThat(lines)
-                .filteredOn(line -> line.startsWith("The maps of"))
-                .first()
-                .asString()
+        assertThat(String.join("\n", lines))
                 .containsPattern("indexed +plain .* Queries scan the table")
                 .containsPattern("named-bounded +plain .* bounds memory")
                 .containsPattern(" bounded +no .* an eviction policy")

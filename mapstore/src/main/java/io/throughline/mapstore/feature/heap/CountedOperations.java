@@ -115,7 +115,7 @@ final class CountedOperations extends AbstractSet<MapOperation> {
                     operation,
                     "maps with an index or a Near Cache keep memory in each partition, and this member's maps exceed "
                             + guard.limits().describe(guard.limits().mapsAtMost()),
-                    "Destroy maps that are not in use, which keeps their rows");
+                    "Destroy maps that are not in use, which keeps their rows unless they have semantics: plain");
         }
     }
 

@@ -106,7 +106,7 @@ final class MapAdmission {
             throw overloads.refuse(
                     "map '" + name + "' was not opened, because this member's " + maps + " maps take "
                             + limits.describe(limits.maps()),
-                    "Destroy maps that are not in use, which keeps their rows");
+                    "Destroy maps that are not in use, which keeps their rows unless they have semantics: plain");
         }
     }
 }
