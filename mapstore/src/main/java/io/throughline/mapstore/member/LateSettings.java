@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Handles the settings that are added for a plain map which this member has already.
  *
  * <p>After a restart, the purge of expired rows creates maps before their application is back. Such a map is dropped from memory, so the
- * settings apply. A map that a program has opened keeps its settings, as in Hazelcast. A member that joins later would use the new ones,
+ * settings apply. A map that a program has opened keeps all but its lifetime. A member that joins later would use the new settings,
  * though, and might keep its part of the map in memory. A mark prevents that. It is itself a run-time entry, so it reaches each member
  * together with the settings, and lasts exactly as long. Thread-safe.
  */
@@ -81,7 +81,7 @@ final class LateSettings {
             settings.forget(map);
         } else if (settings.inForce(map) != null) {
             log.warn(
-                    "The settings that were added for map {} have no effect on this member, because the map is in use. Add them before its first use, or put them into the members' configuration",
+                    "Of the settings that were added for map {}, only the lifetime applies on this member, because the map is in use. Add them before its first use, or put them into the members' configuration",
                     map);
         }
         if (GivenSettings.whyInMemory(entry).isPresent()

@@ -224,9 +224,12 @@ class ConfiguredMapsTest {
                 "UPDATE app.entries SET map = 'restarted', expires_at = expires_at - interval '1 day' WHERE map = 'before-restart'");
         soon().until(() -> sum("1", "restarted") == 1);
 
-        client.getConfig().addMapConfig(new MapConfig("restarted").setTimeToLiveSeconds(7_200));
+        client.getConfig()
+                .addMapConfig(new MapConfig("restarted").setBackupCount(3).setTimeToLiveSeconds(7_200));
         client.getMap("restarted").set("new", "v");
 
+        assertThat(member.getMap("restarted").getLocalMapStats().getBackupCount())
+                .isEqualTo(3);
         assertThat(sum("ttl_ms / 1000", "restarted")).isEqualTo(7_200);
         assertThat(client.getMap("restarted").keySet()).containsOnly("kept", "new");
     }
