@@ -39,11 +39,11 @@ final class Clusters implements AutoCloseable {
     }
 
     private final Cluster stock = Cluster.ofStockMembers();
-    private final AnyMapGrid grid;
+    private final DropInGrid grid;
 
     private Clusters() {
         try {
-            grid = new AnyMapGrid();
+            grid = new DropInGrid();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -18,26 +18,9 @@ final class Differences {
 
     /** These must pass on stock members and fail on the grid. */
     static final List<Group> EXPECTED = List.of(
-            because("An evicted entry is loaded again from its row.")
-                    .and("ClientMapBasicTest", "testEvict")
-                    .and("ClientMapLockTest", "testLockPresentKey_thenEvictKey_fromSameThread")
-                    .and("ClientMapEvictAllTest", "evictAll_firesEvent"),
-            because("putTransient does not change the row, whose value is read again afterwards.")
-                    .and("ClientMapBasicTest", "testPutTransient_whenKeyPresentAfterExpire"),
-            because("Max-idle is refused.")
-                    .and("ClientMapBasicTest", "testGetEntryView_withExpirationSettings")
-                    .and("ClientMapTest", "testAsyncPutWithMaxIdle testAsyncSetWithMaxIdle"),
             because("putAllWithMetadata is refused.").and("ClientMapTest", "testWithMetadataMultipleEntries"),
             because("An entry processor runs only on the owner, and the backups get its result.")
                     .and("ClientEntryProcessorTest", "test_executeOnEntries_updatesValue_onOwnerAndBackupPartition"));
-
-    /** These count as failures of the grid, but are not run. */
-    static final List<Group> FAILING_UNRUN = List.of(
-            because(
-                            "An evicted entry is loaded again from its row. The test would wait for two minutes before it fails.")
-                    .and("ClientMapTest", "testEvict testEvictFromASecondClient"),
-            because("An entry view's time to live is computed from the row's end. It is exact only by chance.")
-                    .and("ClientMapBasicTest", "testGetEntryView_withExpirationSettings_infMaxIdle"));
 
     /** These run all at once. Each has a map with a random name. */
     static final List<Group> WAITING = List.of(because("It waits for seconds, mostly until a time to live has passed.")

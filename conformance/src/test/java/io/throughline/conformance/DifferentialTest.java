@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.hazelcast.config.MapConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +18,14 @@ import org.junit.jupiter.api.TestFactory;
 /** Sends the same random calls to a grid and to stock members without a store. See docs/internals/conformance.md. */
 class DifferentialTest {
 
-    private static final int SCENARIOS_IN_CI = 60;
+    private static final int SCENARIOS_IN_CI = 75;
 
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> a_grid_has_the_answers_events_and_entries_of_stock_members() throws IOException {
-        AnyMapGrid grid = new AnyMapGrid(Setup.declarations(), Setup::addMapSettings);
+        DropInGrid grid = new DropInGrid(Setup.declarations(), member -> Setup.addMapSettings(member, true));
         Cluster stock = Cluster.ofStockMembers();
-        Setup.addObjectMaps(stock.member(0).getConfig(), new MapConfig());
+        Setup.addMapSettings(stock.member(0).getConfig(), false);
         return seeds().mapToObj(seed -> dynamicTest("seed " + seed, () -> new Scenario(seed, stock, grid).run()))
                 .onClose(stock::close)
                 .onClose(grid::close);
@@ -35,7 +34,8 @@ class DifferentialTest {
     private static LongStream seeds() {
         String first = System.getProperty("differential.seed");
         String seconds = System.getProperty("differential.seconds");
-        LongStream seeds = LongStream.iterate(first == null ? 1 : Long.parseLong(first), seed -> seed + 1);
+        LongStream seeds = LongStream.iterate(first == null ? 1 : Long.parseLong(first), seed -> seed + 1)
+                .filter(seed -> Setup.isPlain(seed) || !Boolean.getBoolean("differential.plain"));
         if (seconds == null) {
             return seeds.limit(first == null ? SCENARIOS_IN_CI : 1);
         }

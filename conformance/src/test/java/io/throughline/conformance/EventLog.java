@@ -4,20 +4,28 @@ import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.map.MapEvent;
 import com.hazelcast.map.listener.EntryAddedListener;
+import com.hazelcast.map.listener.EntryEvictedListener;
+import com.hazelcast.map.listener.EntryExpiredListener;
+import com.hazelcast.map.listener.EntryLoadedListener;
 import com.hazelcast.map.listener.EntryRemovedListener;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.map.listener.MapClearedListener;
+import com.hazelcast.map.listener.MapEvictedListener;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What a listener has heard of each key. It leaves out the events of {@link IntendedDifference#MEMORY_IS_A_CACHE}. Thread-safe. */
+/** What a listener has heard of each key. Thread-safe. */
 final class EventLog
         implements EntryAddedListener<Object, Object>,
                 EntryUpdatedListener<Object, Object>,
                 EntryRemovedListener<Object, Object>,
+                EntryEvictedListener<Object, Object>,
+                EntryExpiredListener<Object, Object>,
+                EntryLoadedListener<Object, Object>,
+                MapEvictedListener,
                 MapClearedListener {
 
     /** The text of the last value of each key. A key's events arrive in order, so none can follow the event of this value. */
@@ -43,6 +51,12 @@ final class EventLog
 
     private final Map<String, List<Event>> events = new ConcurrentHashMap<>();
     private final AtomicInteger cleared = new AtomicInteger();
+    private final AtomicInteger evicted = new AtomicInteger();
+    private final boolean hearsAll;
+
+    EventLog(Setup setup) {
+        hearsAll = !IntendedDifference.MEMORY_IS_A_CACHE.appliesTo(setup);
+    }
 
     List<Event> of(Object key) {
         return events.computeIfAbsent(Values.describe(key), absent -> new CopyOnWriteArrayList<>());
@@ -52,8 +66,8 @@ final class EventLog
         return of(key).stream().anyMatch(event -> event.isMarked(LAST));
     }
 
-    int clearedEntries() {
-        return cleared.get();
+    String sumsOfMapEvents() {
+        return cleared + " cleared" + (hearsAll ? ", " + evicted + " evicted" : "");
     }
 
     @Override
@@ -74,6 +88,32 @@ final class EventLog
     @Override
     public void mapCleared(MapEvent event) {
         cleared.addAndGet(event.getNumberOfEntriesAffected());
+    }
+
+    @Override
+    public void entryEvicted(EntryEvent<Object, Object> event) {
+        if (hearsAll) {
+            add(event);
+        }
+    }
+
+    @Override
+    public void entryExpired(EntryEvent<Object, Object> event) {
+        if (hearsAll) {
+            add(event);
+        }
+    }
+
+    @Override
+    public void entryLoaded(EntryEvent<Object, Object> event) {
+        if (hearsAll) {
+            add(event);
+        }
+    }
+
+    @Override
+    public void mapEvicted(MapEvent event) {
+        evicted.addAndGet(event.getNumberOfEntriesAffected());
     }
 
     private void add(EntryEvent<Object, Object> event) {

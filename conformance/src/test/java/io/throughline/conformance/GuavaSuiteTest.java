@@ -34,7 +34,7 @@ class GuavaSuiteTest {
     private static final ThreadLocal<String> MAP_NAME =
             ThreadLocal.withInitial(() -> UUID.randomUUID().toString());
 
-    @ParameterizedTest(name = "entries evicted before each test: {0}")
+    @ParameterizedTest(name = "entries evicted from memory before each test: {0}")
     @ValueSource(booleans = {false, true})
     void the_grid_passes_every_test_that_stock_members_pass(boolean evicted, Clusters clusters) {
         Map<String, TestCase> onStock = tests(false);
@@ -95,7 +95,7 @@ class GuavaSuiteTest {
         map.clear();
         map.putAll(content);
         if (evicted) {
-            map.evictAll();
+            Cluster.underTest().dropCopies(map.getName());
         }
         return map;
     }

@@ -41,13 +41,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.runners.model.InitializationError;
 
-/** Hazelcast's own client map tests, against a grid that stores every map. Stock members show that the tests work in this setting. */
+/** Hazelcast's own client map tests, against a drop-in grid. Stock members show that the tests work in this setting. */
 @Tag("faults")
 @ExtendWith(Clusters.Shared.class)
 class HazelcastSuiteTest {
 
     private static final List<String> EXPECTED = Differences.testsOf(Differences.EXPECTED);
-    private static final List<String> FAILING_UNRUN = Differences.testsOf(Differences.FAILING_UNRUN);
+
     private static final List<String> WAITING = Differences.testsOf(Differences.WAITING);
     private static final List<String> LEFT_OUT = Differences.testsOf(Differences.LEFT_OUT);
 
@@ -91,7 +91,7 @@ class HazelcastSuiteTest {
     void the_grid_passes_what_stock_members_pass_except_for_the_known_differences(
             HazelcastTests tests, Clusters clusters) {
         Map<String, Executable> chosen = tests.byName();
-        List.of(LEFT_OUT, FAILING_UNRUN, WAITING).forEach(chosen.keySet()::removeAll);
+        List.of(LEFT_OUT, WAITING).forEach(chosen.keySet()::removeAll);
 
         compare(tests.toString(), chosen, 1, clusters);
     }
@@ -132,7 +132,7 @@ class HazelcastSuiteTest {
 
     /** A refused type or a missing class would be another kind of exception. */
     private static boolean isByDesign(Throwable failure) {
-        return failure instanceof AssertionError || String.valueOf(failure).contains("EXPIRY_UNSUPPORTED");
+        return failure instanceof AssertionError;
     }
 
     /**
@@ -162,27 +162,24 @@ class HazelcastSuiteTest {
     }
 
     @Test
-    void the_known_differences_are_at_most_3_percent_of_the_tests() throws InitializationError {
+    void the_known_differences_are_at_most_1_percent_of_the_tests() throws InitializationError {
         Set<String> counted = allTests().keySet();
         counted.removeAll(LEFT_OUT);
-        int passed = counted.size() - EXPECTED.size() - FAILING_UNRUN.size();
+        int passed = counted.size() - EXPECTED.size();
 
         System.out.printf("The grid passes %d of %d. Left out: %d%n", passed, counted.size(), LEFT_OUT.size());
-        assertThat(100.0 * passed / counted.size()).isGreaterThanOrEqualTo(97);
+        assertThat(100.0 * passed / counted.size()).isGreaterThanOrEqualTo(99);
     }
 
     @Test
     void the_page_of_limits_names_every_known_difference() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/reference/limits.md")))
-                .contains(EXPECTED)
-                .contains(FAILING_UNRUN);
+        assertThat(Files.readString(Path.of("../docs/reference/limits.md"))).contains(EXPECTED);
     }
 
     @Test
     void every_listed_test_exists() throws InitializationError {
         assertThat(allTests().keySet())
                 .containsAll(EXPECTED)
-                .containsAll(FAILING_UNRUN)
                 .containsAll(WAITING)
                 .containsAll(LEFT_OUT);
     }

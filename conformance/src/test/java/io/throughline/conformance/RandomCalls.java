@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.joining;
+import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.aggregation.Aggregators;
 import com.hazelcast.core.EntryView;
@@ -11,6 +12,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
 import com.hazelcast.projection.Projections;
 import com.hazelcast.query.PagingPredicate;
 import com.hazelcast.query.Predicate;
@@ -21,7 +23,9 @@ import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
 import com.hazelcast.transaction.impl.xa.SerializableXID;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.io.Serializable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -156,28 +160,138 @@ final class RandomCalls {
     }
 
     Call<HazelcastInstance> next() {
+        if (setup.table().isPlain() && random.nextInt(3) == 0) {
+            return ofPlainMap();
+        }
         int kind = random.nextInt(setup.transactions() == Setup.Transactions.NONE ? 10 : 12);
         if (kind >= 10) {
             return transaction();
         }
-        Call<IMap<Object, Object>> call = kind < 5 ? onOneKey() : kind < 7 ? onSomeKeys() : onWholeMap();
+        return onMap(kind < 5 ? onOneKey() : kind < 7 ? onSomeKeys() : onWholeMap());
+    }
+
+    private Call<HazelcastInstance> onMap(Call<IMap<Object, Object>> call) {
         return new Call<>(call.text(), call.keys(), hazelcast -> call.action().on(hazelcast.getMap(stock.getName())));
     }
 
-    /** Returns a call that takes entries out of memory. Only the grid gets it: {@link IntendedDifference#MEMORY_IS_A_CACHE}. */
-    Call<IMap<Object, Object>> eviction() {
+    /** Returns a call that takes entries out of memory. Only the grid gets it. */
+    Call<IMap<Object, Object>> eviction(Cluster grid) {
+        boolean plain = setup.table().isPlain();
         if (random.nextInt(4) == 0) {
             Choice<IMap<Object, Object>> all = new Choice<>(List.of());
-            all.tell("evictAll", IMap::evictAll);
+            all.tell("drop all copies", plain ? map -> grid.dropCopies(map.getName()) : IMap::evictAll);
             return all.any();
         }
         Object key = pick(keys);
         Choice<IMap<Object, Object>> calls = new Choice<>(List.of(key));
-        calls.tell("evict", map -> map.evict(key), key);
+        calls.ask(
+                "drop the copy",
+                map -> plain
+                        ? Evictor.of(grid.member(0)).evict(map.getName(), key).join()
+                        : map.evict(key),
+                key);
         if (!setup.table().rowsExpire()) {
-            calls.tell("setTtl", map -> map.setTtl(key, 1, MILLISECONDS), key, "1 ms");
+            calls.tell("drop the copy by setTtl", map -> map.setTtl(key, 1, MILLISECONDS), key, "1 ms");
         }
         return calls.any();
+    }
+
+    /** Returns one of the calls that other maps answer differently: {@link IntendedDifference#MEMORY_IS_A_CACHE}. */
+    private Call<HazelcastInstance> ofPlainMap() {
+        Object key = pick(keys);
+        return switch (random.nextInt(10)) {
+            case 0, 1 -> onWholePlainMap(key);
+            case 2, 3, 4 ->
+                onMap(new Call<>(
+                        "getEntryView of each key",
+                        List.of(),
+                        map -> keys.stream()
+                                .map(each -> describe(map.getEntryView(each)))
+                                .collect(joining("; "))));
+            default -> onMap(withTimes(key));
+        };
+    }
+
+    private Call<HazelcastInstance> onWholePlainMap(Object key) {
+        String name = stock.getName();
+        String cache = "cache" + random.nextLong();
+        Predicate<Object, Object> filter = predicate();
+        Choice<HazelcastInstance> calls = new Choice<>(List.of());
+        calls.tell(
+                "evictAll with a lock",
+                hazelcast -> whileLocked(key, hazelcast.getMap(name), hazelcast.getMap(name)::evictAll),
+                key);
+        // The two clusters assign their partitions differently.
+        calls.ask(
+                "localKeySet of all members",
+                hazelcast -> Cluster.membersOf(hazelcast)
+                        .flatMap(member -> member.getMap(name).localKeySet(filter).stream())
+                        .toList(),
+                filter);
+        calls.ask(
+                "localValues of all members",
+                hazelcast -> Cluster.membersOf(hazelcast)
+                        .flatMap(member -> member.getMap(name).localValues(filter).stream())
+                        .toList(),
+                filter);
+        calls.ask(
+                "a new query cache",
+                hazelcast -> entriesOnce(hazelcast.getMap(name).getQueryCache(cache, filter, true)),
+                filter);
+        return calls.any();
+    }
+
+    private static String entriesOnce(QueryCache<Object, Object> cache) {
+        try {
+            return Values.describe(cache.entrySet());
+        } finally {
+            cache.destroy();
+        }
+    }
+
+    /** A time of 0 means none, and a negative one means the map's. */
+    private Call<IMap<Object, Object>> withTimes(Object key) {
+        Object value = values.of(text());
+        int ttl = pick(List.of(-1, 0, 2, 6));
+        int idle = pick(List.of(-1, 0, 3));
+        Choice<IMap<Object, Object>> calls = new Choice<>(List.of(key));
+        calls.ask("evict", map -> map.evict(key), key);
+        calls.ask("put", map -> map.put(key, value, ttl, HOURS, idle, HOURS), key, value, ttl, idle);
+        calls.ask("putIfAbsent", map -> map.putIfAbsent(key, value, ttl, HOURS, idle, HOURS), key, value, ttl, idle);
+        calls.tell("set", map -> map.set(key, value, ttl, HOURS), key, value, ttl);
+        calls.tell("putTransient", map -> map.putTransient(key, value, ttl, HOURS, idle, HOURS), key, value, ttl, idle);
+        if (!IntendedDifference.SET_TTL.appliesTo(setup)) {
+            calls.ask("setTtl", map -> map.setTtl(key, ttl, HOURS), key, ttl);
+        }
+        boolean byIdling = random.nextInt(5) == 0; // That takes the grid half a second.
+        calls.tell(
+                byIdling ? "set and let idle" : "set and let expire",
+                map -> {
+                    map.set(key, value, byIdling ? 0 : 1, MILLISECONDS, byIdling ? 1 : 0, MILLISECONDS);
+                    await().pollInSameThread()
+                            .pollInterval(Duration.ofMillis(10))
+                            .atMost(Cluster.NEVER)
+                            .until(() -> map.getEntryView(key) == null);
+                },
+                key,
+                value);
+        return calls.any();
+    }
+
+    private static String describe(@Nullable EntryView<Object, Object> view) {
+        return view == null
+                ? "absent"
+                : Values.describe(view.getValue()) + ", ttl " + view.getTtl() + ", idle " + view.getMaxIdle() + ", "
+                        + describeEnd(view.getExpirationTime());
+    }
+
+    /** All lasting times are whole hours, and a scenario takes minutes at most. */
+    static String describeEnd(long end) {
+        return end == Long.MAX_VALUE
+                ? "endless"
+                : Duration.ofMillis(end - System.currentTimeMillis())
+                                .plusMinutes(30)
+                                .toHours() + " h left";
     }
 
     private Call<IMap<Object, Object>> onOneKey() {
@@ -253,7 +367,7 @@ final class RandomCalls {
         calls.ask("executeOnEntries", map -> map.executeOnEntries(processor, filter), processor, filter);
         calls.tell("removeAll", map -> map.removeAll(filter), filter);
         calls.tell("replaceAll", map -> map.replaceAll(new Append(values)));
-        calls.tell("clear with a lock", map -> clearExcept(key, map), key);
+        calls.tell("clear with a lock", map -> whileLocked(key, map, map::clear), key);
         if (IntendedDifference.LARGE_INTEGERS.appliesTo(setup)) {
             // No index and no writing call reads this attribute.
             calls.ask("keySet", map -> map.keySet(Predicates.greaterThan(Values.ID, 2)), "id>2");
@@ -268,9 +382,9 @@ final class RandomCalls {
         return paging;
     }
 
-    private static void clearExcept(Object key, IMap<Object, Object> map) {
+    private static void whileLocked(Object key, IMap<Object, Object> map, Runnable call) {
         map.lock(key);
-        map.clear();
+        call.run();
         map.unlock(key);
     }
 

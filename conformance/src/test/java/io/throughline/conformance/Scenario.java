@@ -10,6 +10,7 @@ import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.impl.HeapData;
 import com.hazelcast.map.IMap;
+import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.SerializationServiceSupport;
 import io.throughline.localpostgres.Shard;
 import java.nio.ByteBuffer;
@@ -18,20 +19,24 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 import javax.transaction.xa.XAException;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one seed of the differential test on a map of its own, and fails at the first difference. */
 final class Scenario {
 
     private static final int CALLS = 80;
+    private static final String CACHE = "standing";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private record Side(HazelcastInstance hazelcast, IMap<Object, Object> map, EventLog events) {}
@@ -40,7 +45,7 @@ final class Scenario {
     private final RandomGenerator random;
     private final Setup setup;
     private final List<Object> keys;
-    private final AnyMapGrid servers;
+    private final DropInGrid servers;
     private final Side stock;
     private final Side grid;
     private final List<RandomCalls.Call<?>> history = new CopyOnWriteArrayList<>();
@@ -48,10 +53,10 @@ final class Scenario {
     /** The keys of what is being compared, whose calls a report lists. Empty means all keys. */
     private volatile List<Object> compared = List.of();
 
-    Scenario(long seed, Cluster stockMembers, AnyMapGrid servers) {
+    Scenario(long seed, Cluster stockMembers, DropInGrid servers) {
         this.seed = seed;
         this.random = new SplittableRandom(seed);
-        this.setup = Setup.pickedBy(random);
+        this.setup = Setup.pickedBy(random, Setup.isPlain(seed));
         this.keys = setup.keys();
         this.servers = servers;
         this.stock = sideOf(stockMembers);
@@ -60,7 +65,7 @@ final class Scenario {
 
     private Side sideOf(Cluster cluster) {
         HazelcastInstance hazelcast = setup.embedded() ? cluster.member(0) : cluster.client();
-        return new Side(hazelcast, hazelcast.getMap(setup.mapName(seed)), new EventLog());
+        return new Side(hazelcast, hazelcast.getMap(setup.mapName(seed)), new EventLog(setup));
     }
 
     void run() {
@@ -68,9 +73,19 @@ final class Scenario {
             assertTimeoutPreemptively(PATIENCE.multipliedBy(3), () -> {
                 prepare(stock, IntendedDifference.INDEXED_INTERCEPTORS.appliesTo(setup) ? null : setup.index());
                 prepare(grid, setup.index());
+                if (hasQueryCache()) {
+                    List.of(stock, grid)
+                            .forEach(side -> side.map().getQueryCache(CACHE, Predicates.alwaysTrue(), true));
+                }
                 compareAnswers();
                 compareRows();
+                if (hasQueryCache()) {
+                    compareQueryCaches();
+                }
                 compareEvents();
+                if (setup.table().isPlain()) {
+                    compareDestruction();
+                }
             });
         } catch (Exception | AssertionError failure) {
             throw new AssertionError(report(failure), failure);
@@ -92,7 +107,7 @@ final class Scenario {
         RandomCalls calls = new RandomCalls(random, setup, keys, stock.map());
         for (int made = 0; made < CALLS; made++) {
             if (random.nextBoolean()) {
-                noted(calls.eviction()).action().on(grid.map());
+                noted(calls.eviction(servers.cluster())).action().on(grid.map());
             }
             RandomCalls.Call<HazelcastInstance> call = noted(calls.next());
             compare("answers to " + call.text(), call.answerOf(stock.hazelcast()), call.answerOf(grid.hazelcast()));
@@ -112,7 +127,7 @@ final class Scenario {
             EntryView<Object, Object> entry = stock.map().getEntryView(key);
             compare(
                     "final entries",
-                    entry == null ? null : describeRow(entry.getValue(), entry.getExpirationTime() != Long.MAX_VALUE),
+                    entry == null ? null : describeRow(entry.getValue(), entry.getExpirationTime()),
                     rows.remove(Values.describe(key)));
         }
         compared = List.of();
@@ -122,7 +137,8 @@ final class Scenario {
     /** Reads the rows with SQL of its own, so that a mistake in the grid's reading cannot hide one in its writing. */
     private Map<String, String> readRows() throws SQLException {
         Map<String, String> rows = new HashMap<>();
-        String sql = "SELECT * FROM " + setup.table().schema() + ".entries WHERE map = ? AND value IS NOT NULL";
+        String sql = "SELECT * FROM " + setup.table().schema() + ".entries WHERE map = ? AND value IS NOT NULL"
+                + (setup.table().isPlain() ? " AND (expires_at <= now()) IS NOT TRUE" : "");
         for (Shard shard : servers.shards().shards()) {
             try (Connection connection = servers.shards().connect(shard.primary());
                     PreparedStatement query = connection.prepareStatement(sql)) {
@@ -132,8 +148,7 @@ final class Scenario {
                     Object key = row.getObject("key");
                     rows.merge(
                             Values.describe(key instanceof byte[] bytes ? deserialize(bytes) : key),
-                            describeRow(
-                                    valueOf(row), setup.table().rowsExpire() && row.getObject("expires_at") != null),
+                            describeRow(valueOf(row), endOf(row)),
                             (one, other) -> one + " and " + other);
                 }
             }
@@ -159,27 +174,70 @@ final class Scenario {
                 .toObject(new HeapData(bytes));
     }
 
-    private String describeRow(Object value, boolean expires) {
-        return Values.describe(value) + (expires && setup.table().rowsExpire() ? ", which expires" : "");
+    private long endOf(ResultSet row) throws SQLException {
+        OffsetDateTime end = setup.table().rowsExpire() ? row.getObject("expires_at", OffsetDateTime.class) : null;
+        return end == null ? Long.MAX_VALUE : end.toInstant().toEpochMilli();
+    }
+
+    private String describeRow(Object value, long end) {
+        return Values.describe(value) + (setup.table().rowsExpire() ? ", " + RandomCalls.describeEnd(end) : "");
+    }
+
+    /** Hazelcast's query cache does not recognize a key that is an array. */
+    private boolean hasQueryCache() {
+        return setup.table().isPlain() && !setup.table().keyFormat().equals("any");
+    }
+
+    /** A query cache loses even the locked entries in a clear. The grid's gets them back when their copies are dropped. */
+    private void compareQueryCaches() {
+        for (Object key : keys) {
+            compared = List.of(key);
+            EntryView<Object, Object> entry = stock.map().getEntryView(key);
+            patiently().untilAsserted(() -> {
+                String cached = Values.describe(grid.map().getQueryCache(CACHE).get(key));
+                if (entry == null || !cached.equals(Values.describe(entry.getValue()))) {
+                    compare(
+                            "query caches",
+                            Values.describe(stock.map().getQueryCache(CACHE).get(key)),
+                            cached);
+                }
+            });
+        }
+    }
+
+    private void compareDestruction() throws SQLException {
+        String name = stock.map().getName();
+        RandomCalls.Call<HazelcastInstance> call =
+                noted(new RandomCalls.Call<>("destroy with a lock, and getAll", List.of(), hazelcast -> {
+                    hazelcast.getMap(name).lock(keys.get(0));
+                    hazelcast.getMap(name).destroy();
+                    return hazelcast.getMap(name).getAll(Set.copyOf(keys));
+                }));
+        compare("entries after destroy", call.answerOf(stock.hazelcast()), call.answerOf(grid.hazelcast()));
+        compare("rows after destroy", Map.of(), readRows());
+    }
+
+    private static ConditionFactory patiently() {
+        return await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE);
     }
 
     private void compareEvents() {
-        var patiently =
-                await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE);
+
         for (Object key : keys) {
             compared = List.of(key);
             stock.map().put(key, setup.values().of(EventLog.LAST));
             grid.map().put(key, setup.values().of(EventLog.LAST));
-            patiently
+            patiently()
                     .alias("the last event")
                     .until(() -> stock.events().isComplete(key) && grid.events().isComplete(key));
             compareEventsOf(key);
         }
         compared = List.of();
-        patiently.untilAsserted(() -> compare(
-                "sums of the cleared events",
-                stock.events().clearedEntries(),
-                grid.events().clearedEntries()));
+        patiently()
+                .untilAsserted(() -> compare(
+                        "sums of the events on the whole map",
+                        stock.events().sumsOfMapEvents(),
+                        grid.events().sumsOfMapEvents()));
     }
 
     /** Both lists end with the last event, so they differ before the shorter one ends. */
@@ -193,8 +251,8 @@ final class Scenario {
             }
             next++;
             boolean tellsLess = blind && expected.isMarked(EventLog.BY_SET) && heard.type() == EntryEventType.ADDED;
-            boolean tellsMore = IntendedDifference.FULLER_EVENTS.appliesTo(setup)
-                    && (expected.isOfDelete() || expected.isMarked(EventLog.BY_TRY_PUT));
+            boolean tellsMore = (IntendedDifference.FULLER_DELETES.appliesTo(setup) && expected.isOfDelete())
+                    || (IntendedDifference.TRY_PUT.appliesTo(setup) && expected.isMarked(EventLog.BY_TRY_PUT));
             if (tellsLess || tellsMore) {
                 compare("values of event " + next, expected.value(), heard.value());
             } else {
@@ -224,7 +282,7 @@ final class Scenario {
                 %3$s
                 To repeat it: mvn test -Pslow -pl conformance -am -Dtest=DifferentialTest \
                 -Dsurefire.failIfNoSpecifiedTests=false -Ddifferential.seed=%1$d
-                The calls on %4$s, of which only the grid got evict, evictAll and setTtl with 1 ms:
+                The calls on %4$s, of which only the grid got those that drop copies:
                   %5$s
                 """.formatted(
                 seed, failure.getMessage(), setup, compared.isEmpty() ? "all keys" : Values.describe(compared), calls);

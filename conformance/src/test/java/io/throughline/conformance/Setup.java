@@ -10,7 +10,6 @@ import com.hazelcast.config.MapConfig;
 import com.hazelcast.partition.PartitionAware;
 import java.io.Serializable;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -21,6 +20,7 @@ record Setup(
         Table table,
         Values values,
         Memory memory,
+        Times times,
         Interceptor interceptor,
         @Nullable IndexType index,
         Transactions transactions,
@@ -30,6 +30,22 @@ record Setup(
         BINARY,
         OBJECT,
         READ_BACKUPS
+    }
+
+    /** The time to live and the max-idle time that Hazelcast's settings give a plain map. */
+    enum Times {
+        NONE(0, 0),
+        TTL(5, 0),
+        IDLE(0, 7),
+        BOTH(8, 4);
+
+        private final int ttlHours;
+        private final int idleHours;
+
+        Times(int ttlHours, int idleHours) {
+            this.ttlHours = ttlHours;
+            this.idleHours = idleHours;
+        }
     }
 
     enum Transactions {
@@ -43,11 +59,15 @@ record Setup(
     record Table(String keyFormat, String valueFormat, String settings) {
 
         String schema() {
-            return keyFormat + "_" + valueFormat;
+            return (isPlain() ? "plain_" : "") + keyFormat + "_" + valueFormat;
+        }
+
+        boolean isPlain() {
+            return settings.equals(PLAIN);
         }
 
         boolean rowsExpire() {
-            return settings.equals(EXPIRING);
+            return settings.equals(EXPIRING) || isPlain();
         }
 
         /** Members refuse OBJECT for any and keep-for. With OBJECT, Hazelcast finds no two arrays equal. */
@@ -63,28 +83,37 @@ record Setup(
         }
     }
 
-    private static final String PLAIN = "entry-ttl: memory";
-    private static final String EXPIRING = "entry-ttl: row";
-    private static final String KEPT = PLAIN + ", outside-writes: seen-at-once, keep-for: 1h";
-    private static final String REFRESHED = PLAIN + ", refresh-ahead: 0.5";
+    private static final String PLAIN = "semantics: plain";
+    private static final String CACHE = "semantics: cache";
+    private static final String EXPIRING = CACHE + ", entry-ttl: row";
+    private static final String KEPT = CACHE + ", outside-writes: seen-at-once, keep-for: 1h";
+    private static final String REFRESHED = CACHE + ", refresh-ahead: 0.5";
 
     /** Each table takes time to create, so these are only some of the combinations. */
     private static final List<Table> TABLES = List.of(
-            new Table("text", "text", PLAIN),
+            new Table("text", "text", CACHE),
             new Table("text", "json", EXPIRING),
             new Table("long", "json", REFRESHED),
             new Table("long", "any", KEPT),
-            new Table("integer", "binary", PLAIN),
+            new Table("integer", "binary", CACHE),
             new Table("uuid", "json", KEPT),
             new Table("uuid", "any", EXPIRING),
             new Table("any", "text", EXPIRING),
+            new Table("any", "any", CACHE),
+            new Table("text", "json", PLAIN),
+            new Table("long", "any", PLAIN),
             new Table("any", "any", PLAIN));
 
     /** With this few keys, calls often meet on a key and in a partition. */
     private static final int KEYS = 8;
 
-    static Setup pickedBy(RandomGenerator random) {
-        Table table = TABLES.get(random.nextInt(TABLES.size()));
+    static boolean isPlain(long seed) {
+        return seed % 3 == 0;
+    }
+
+    static Setup pickedBy(RandomGenerator random, boolean plain) {
+        Table table = pick(
+                random, TABLES.stream().filter(any -> any.isPlain() == plain).toArray(Table[]::new));
         Values values = switch (table.valueFormat()) {
             case "text" -> Values.STRING;
             case "json" -> Values.JSON;
@@ -103,6 +132,7 @@ record Setup(
                 table,
                 values,
                 memory,
+                plain ? pick(random, Times.values()) : Times.NONE,
                 interceptor,
                 values != Values.BYTES && random.nextBoolean() ? index : null,
                 pick(random, Transactions.values()),
@@ -122,32 +152,31 @@ record Setup(
     }
 
     /** Only the grid reads backups. That must change no answer, so it shows a backup that has missed a write. */
-    static void addMapSettings(Config gridMember) {
-        MapConfig usual = Objects.requireNonNull(gridMember.getMapConfigs().get("*"));
+    static void addMapSettings(Config member, boolean ofGrid) {
         for (Table table : TABLES) {
-            gridMember.addMapConfig(new MapConfig(usual)
-                    .setName(prefix(table, Memory.READ_BACKUPS) + "*")
-                    .setReadBackupData(true));
-        }
-        addObjectMaps(gridMember, usual);
-    }
-
-    static void addObjectMaps(Config member, MapConfig usual) {
-        for (Table table : TABLES) {
-            if (table.allowsObjects()) {
-                member.addMapConfig(new MapConfig(usual)
-                        .setName(prefix(table, Memory.OBJECT) + "*")
-                        .setInMemoryFormat(InMemoryFormat.OBJECT));
+            for (Memory memory : Memory.values()) {
+                for (Times times : table.isPlain() ? List.of(Times.values()) : List.of(Times.NONE)) {
+                    MapConfig map = new MapConfig(prefix(table, memory, times) + "*")
+                            .setReadBackupData(ofGrid && memory == Memory.READ_BACKUPS)
+                            .setInMemoryFormat(
+                                    memory == Memory.OBJECT && table.allowsObjects()
+                                            ? InMemoryFormat.OBJECT
+                                            : InMemoryFormat.BINARY)
+                            .setTimeToLiveSeconds(3_600 * times.ttlHours)
+                            .setMaxIdleSeconds(3_600 * times.idleHours);
+                    member.addMapConfig(
+                            ofGrid && !table.isPlain() ? map.setBackupCount(2).setTimeToLiveSeconds(5) : map);
+                }
             }
         }
     }
 
-    private static String prefix(Table table, Memory memory) {
-        return table.schema() + "-" + memory + "-";
+    private static String prefix(Table table, Memory memory, Times times) {
+        return table.schema() + "-" + memory + "-" + times + "-";
     }
 
     String mapName(long seed) {
-        return prefix(table, memory) + seed;
+        return prefix(table, memory, times) + seed;
     }
 
     List<Object> keys() {

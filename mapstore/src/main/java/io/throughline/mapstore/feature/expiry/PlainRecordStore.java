@@ -3,7 +3,6 @@ package io.throughline.mapstore.feature.expiry;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.EntryEventType;
-import com.hazelcast.internal.dynamicconfig.ConfigurationService;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.BiTuple;
 import com.hazelcast.map.impl.EventListenerFilter;
@@ -44,9 +43,7 @@ final class PlainRecordStore extends ExpiringRecordStore {
 
     private final Function<Object, CompletableFuture<?>> renew;
     private final Map<Object, LoadedLife> loadedLives;
-    private final Map<String, MapConfig> addedSettings;
-    private volatile int knownSettings;
-    private volatile Lifetime ofMap;
+    private final Lifetime ofMap;
 
     /** Each batch of renewals that is under way, with the earliest end among its rows. */
     private final Map<CompletableFuture<?>, Long> renewing = new HashMap<>();
@@ -61,19 +58,6 @@ final class PlainRecordStore extends ExpiringRecordStore {
         this.renew = renew;
         this.loadedLives = loadedLives;
         this.ofMap = lifetimeOf(place.map().getMapConfig());
-        ConfigurationService added =
-                mapServiceContext.getNodeEngine().getServiceOrNull(ConfigurationService.SERVICE_NAME);
-        this.addedSettings = added == null ? Map.of() : added.getMapConfigs();
-    }
-
-    /** After a restart, the purge may use a map before the application has repeated its {@code addMapConfig}. Hazelcast would ignore that call. */
-    private Lifetime ofMap() {
-        int settings = addedSettings.size();
-        if (settings != knownSettings) {
-            ofMap = lifetimeOf(mapServiceContext.getNodeEngine().getConfig().findMapConfig(name));
-            knownSettings = settings;
-        }
-        return ofMap;
     }
 
     static Lifetime lifetimeOf(MapConfig map) {
@@ -90,7 +74,7 @@ final class PlainRecordStore extends ExpiringRecordStore {
 
     @Override
     Lifetime lifetime(long ttl, long maxIdle) {
-        return ttl < 0 && maxIdle < 0 ? ofMap() : new Lifetime(ttl, maxIdle).or(ofMap());
+        return ttl < 0 && maxIdle < 0 ? ofMap : new Lifetime(ttl, maxIdle).or(ofMap);
     }
 
     @Override
@@ -102,7 +86,7 @@ final class PlainRecordStore extends ExpiringRecordStore {
     public @Nullable BiTuple<Object, Long> getOldValueWithTtlTupleOrNull(@Nullable Object loaded, long now) {
         BiTuple<Object, Long> tuple = super.getOldValueWithTtlTupleOrNull(loaded, now);
         if (tuple != null && loaded instanceof EndingValue row) {
-            loadedLives.put(tuple, new LoadedLife(row.lifetime().or(ofMap()), row.written()));
+            loadedLives.put(tuple, new LoadedLife(row.lifetime().or(ofMap), row.written()));
         }
         return tuple;
     }

@@ -63,7 +63,12 @@ final class MapLoads implements WholeMaps, AutoCloseable {
                 "initial-load of {}: {}; each entry stays in memory for {} s (time-to-live-seconds)",
                 map,
                 which.name().toLowerCase(Locale.ROOT),
-                member.hazelcast().getConfig().findMapConfig(map).getTimeToLiveSeconds());
+                tables.apply(map)
+                        .config()
+                        .secondsInMemory(member.hazelcast()
+                                .getConfig()
+                                .findMapConfig(map)
+                                .getTimeToLiveSeconds()));
         List<ShardLoad> loads = loads(map, which, FOR_EVER);
         initial.add(loads);
         var unused = begin(loads);

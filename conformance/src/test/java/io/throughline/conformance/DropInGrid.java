@@ -1,0 +1,80 @@
+package io.throughline.conformance;
+
+import com.hazelcast.config.Config;
+import io.throughline.localpostgres.LocalShards;
+import io.throughline.localpostgres.LocalShardsConfig;
+import io.throughline.localpostgres.TemporaryFolder;
+import io.throughline.mapstore.Throughline;
+import io.throughline.member.config.HazelcastYaml;
+import io.throughline.member.init.DropIn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** A grid with two real shards and the files of {@code --drop-in}, in which nothing times out while the tests run. */
+final class DropInGrid implements AutoCloseable {
+
+    private static final Pattern HOSTS = Pattern.compile("(?m)^(  (shard-\\d):\\n    hosts: ).*");
+
+    /** With "members: 1" there is no majority to lose, which a stalled machine would otherwise do after 4 s. */
+    private static final String FOR_TESTS = """
+            members: 1
+            partitions: %d
+            allowed-packages: [testsubjects]
+            connections: {connect-timeout: 60s, socket-timeout: 120s, start-timeout: 600s}
+            write: {timeout: 600s}
+            read: {timeout: 600s}
+            fallback: {direct-timeout: 600s}
+            """.formatted(Cluster.PARTITIONS);
+
+    private final Path folder = TemporaryFolder.create("throughline-conformance-");
+    private final LocalShards shards = LocalShards.start(LocalShardsConfig.in(folder));
+    private final Cluster cluster;
+
+    DropInGrid() throws IOException {
+        this("", config -> {});
+    }
+
+    /**
+     * @param more further lines of throughline.yaml
+     * @param change to each member's settings of Hazelcast
+     */
+    DropInGrid(String more, Consumer<Config> change) throws IOException {
+        String shipped = Files.readString(Path.of("../config/throughline.yaml"))
+                .replace(
+                        "secrets/throughline.password",
+                        shards.secrets().application().toString())
+                .replace(
+                        "secrets/throughline_owner.password",
+                        shards.secrets().owner().toString());
+        String yaml = HOSTS.matcher(DropIn.setInTemplate(shipped))
+                .replaceAll(shard -> "$1[\"" + String.join("\", \"", shards.hosts(shard.group(2))) + "\"]");
+        Path file = Files.writeString(folder.resolve("throughline.yaml"), yaml + FOR_TESTS + more);
+        cluster = new Cluster(DropInGrid::settings, config -> {
+            change.accept(config);
+            return Throughline.open(file).join(config);
+        });
+    }
+
+    private static Config settings(List<String> members) {
+        return Config.loadFromString(HazelcastYaml.withoutMaps(HazelcastYaml.forMembers(members)));
+    }
+
+    LocalShards shards() {
+        return shards;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+        shards.close();
+        LocalShards.delete(folder);
+    }
+}
