@@ -102,7 +102,7 @@ final class TableLeases {
      * @return whether all partitions of this member are leased
      */
     boolean apply(List<ChangeReader.Change> changes, long provenMillis) {
-        boolean everything = changes.stream().anyMatch(change -> change.key() == null);
+        boolean everything = changes.stream().anyMatch(this::namesNoKey);
         Map<Integer, Map<String, List<Key>>> keys = everything ? Map.of() : byPartition(changes);
         boolean all = true;
         for (Lease lease : leases.values()) {
@@ -156,5 +156,16 @@ final class TableLeases {
                             .add(key));
         }
         return keys;
+    }
+
+    /** A note has only the digest of a long key, from which its entry cannot be found. */
+    private boolean namesNoKey(ChangeReader.Change change) {
+        String key = change.key();
+        return key == null
+                || (table().has(Table.Trait.PLAIN)
+                        && table().keyType()
+                                .findColumn(key)
+                                .filter(Key::isOnlyDigest)
+                                .isPresent());
     }
 }

@@ -4,6 +4,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.internal.CodedMessage;
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
@@ -13,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -35,6 +37,9 @@ final class ShardLoad implements Runnable {
 
     /** One query reads 2 MB. */
     private static final int PAGES_EACH = 250;
+
+    /** They take about 4 MiB at most. */
+    private static final int LONG_KEYS_EACH = 64;
 
     /** Members put a map back in service at different moments. The loads of the shard's other maps wait behind this one. */
     private static final long OUTAGE_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -114,7 +119,24 @@ final class ShardLoad implements Runnable {
     /** Without a connection while the owners load: they need it. */
     private int loadPages(String since) throws Exception {
         List<StoredKey> keys = query(connection -> table.pages().keys(connection, page, end(), since));
-        return owners.load(keys);
+        int loaded = owners.load(
+                keys.stream().filter(stored -> !stored.key().isOnlyDigest()).toList());
+        List<StoredKey> digests =
+                keys.stream().filter(stored -> stored.key().isOnlyDigest()).toList();
+        for (int first = 0; first < digests.size() && !memory.isFull(); first += LONG_KEYS_EACH) {
+            loaded += owners.load(
+                    withWholeKeys(digests.subList(first, Math.min(digests.size(), first + LONG_KEYS_EACH))));
+        }
+        return loaded;
+    }
+
+    private List<StoredKey> withWholeKeys(List<StoredKey> digests) throws SQLException {
+        Map<Key, Key> whole = query(connection ->
+                table.wholeKeys(connection, digests.stream().map(StoredKey::key).toList()));
+        return digests.stream()
+                .map(stored -> new StoredKey(whole.getOrDefault(stored.key(), stored.key()), stored.bytes()))
+                .filter(stored -> !stored.key().isOnlyDigest())
+                .toList();
     }
 
     private long end() {
