@@ -16,6 +16,7 @@ import java.util.TreeSet;
 public final class ApplicationSettings {
 
     private static final String OUR_CLASSES = "io.throughline.";
+    private static final String SQL_ENGINE = "/com/hazelcast/jet/sql/impl/connector/map/MapIndexScanP.class";
 
     /** Hazelcast's ten minutes would hold up a deployment, and the rows are safe without a handover. */
     private static final int SHUTDOWN_SECONDS = 60;
@@ -70,6 +71,12 @@ public final class ApplicationSettings {
                     + "' by multicast or auto-detection. Its start is"
                     + " refused if it misses a running instance, or meets a cluster of that name without Throughline. In"
                     + " production, use tcp-ip or your platform's discovery.");
+        }
+        if (hazelcast.getJetConfig().isEnabled() && Config.class.getResource(SQL_ENGINE) != null) {
+            warnings.add(
+                    "Hazelcast's SQL engine is on. A statement that uses a map's index finds only the entries that are in memory, and"
+                            + " stored entries leave memory within seconds. Remove the indexes of the maps that you query by SQL, or list"
+                            + " those maps under excluded-maps.");
         }
         return warnings;
     }
