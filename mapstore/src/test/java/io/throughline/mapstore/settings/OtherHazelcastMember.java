@@ -11,6 +11,8 @@ import com.hazelcast.query.Predicates;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionalMap;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.internal.InventorySource;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +27,7 @@ final class OtherHazelcastMember {
         HazelcastInstance member = Throughline.open(Path.of(arguments[0])).join(alone());
         try {
             callEachKind(member);
+            listStructures(member);
             queryMixedTypes(member.getMap("documents"));
         } finally {
             member.getLifecycleService().terminate();
@@ -68,5 +71,16 @@ final class OtherHazelcastMember {
         documents.set("text", new HazelcastJsonValue("{\"zip\": \"EC1A\"}"), 1, TimeUnit.HOURS);
         documents.set("number", new HazelcastJsonValue("{\"zip\": 10115}"), 1, TimeUnit.HOURS);
         assertThat(documents.keySet(Predicates.equal("zip", 10115))).containsExactly("number");
+    }
+
+    /** The inventory reads private fields, which the list of links does not cover. */
+    private static void listStructures(HazelcastInstance member) {
+        member.getQueue("one").add(1);
+        member.getList("one").add(1);
+        member.getSet("one").add(1);
+        member.getPNCounter("one").incrementAndGet();
+        Inventory found = InventorySource.of(member).memoryOnly();
+        assertThat(found.gaps()).isEmpty();
+        assertThat(found.structures()).hasSize(4);
     }
 }
