@@ -13,11 +13,12 @@ NOISE = "".join(map(chr, random.Random(1).choices(range(33, 127), k=64 << 10)))
 
 @pytest.mark.parametrize("prefix", ["", NOISE], ids=["short keys", "long keys"])
 def test_members_and_fallbacks_share_their_rows(open_resilient: Open, client: HazelcastClient, key: str, prefix: str):
-    grid = open_resilient(fallback=PATIENT)
-    results = grid.map(f"results-{key}")
+    results = open_resilient(fallback=PATIENT).map(f"results-{key}")
     assert results.put(prefix + "member", "1") is ServedBy.CACHE
     assert results.put(prefix + "removed", "1") is ServedBy.CACHE
-    grid.hazelcast.shutdown()
+    alone = open_resilient()
+    results = alone.map(f"results-{key}")
+    alone.hazelcast.shutdown()
 
     assert results.get(prefix + "member").value == "1"
     assert results.replace(prefix + "member", "1", "2").applied

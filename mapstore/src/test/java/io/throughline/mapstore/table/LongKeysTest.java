@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryExpiredListener;
 import com.hazelcast.query.Predicates;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
@@ -20,6 +21,8 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.Evictor;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.schema.SchemaMigration;
@@ -269,5 +272,38 @@ class LongKeysTest {
                 .hasMessageContainingAll("KEY_INVALID", "at most 2048", "semantics: plain")
                 .message()
                 .hasSizeLessThan(500);
+    }
+
+    @Test
+    void load_all_brings_long_keys_into_memory() {
+        IMap<String, String> map = emptyMap("app-loaded");
+        fill(map);
+        MemberMaps memory = new MemberMaps(MemberInternals.of(grid.member(0)));
+
+        soon().until(() -> {
+            map.loadAll(false);
+            return memory.entryBytes() > 20L * NOISE.length();
+        });
+    }
+
+    @Test
+    void the_change_feed_goes_on_after_the_note_of_a_long_key() {
+        IMap<String, String> map = emptyMap("app-watched");
+        map.set(key("watched"), "unseen");
+        double endedLeases = endedLeases();
+
+        grid.database()
+                .execute(
+                        shardOf(key("watched")),
+                        "UPDATE " + table(map.getName()).name() + " SET value = 'seen' WHERE map = 'app-watched'");
+        soon().until(() -> "seen".equals(map.get(key("watched"))));
+
+        assertThat(endedLeases()).isEqualTo(endedLeases);
+    }
+
+    private double endedLeases() {
+        return grid.meters().get("throughline.feed.leases.ended").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
     }
 }
