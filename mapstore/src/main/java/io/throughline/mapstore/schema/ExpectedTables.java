@@ -70,9 +70,8 @@ final class ExpectedTables {
 
     static TableCheck of(GridMapConfig map) {
         EntriesTable table = new EntriesTable(map);
-        Set<String> switched = SchemaHistory.laterScripts(table).stream()
-                .flatMap(file ->
-                        TableScript.of(SchemaHistory.script(file, Map.of())).addedColumns())
+        Set<String> switched = SqlFiles.laterScripts(table).stream()
+                .flatMap(file -> TableScript.of(SqlFiles.script(file, Map.of())).addedColumns())
                 .collect(Collectors.toSet());
         return new TableCheck(map.schema(), "entries", table.columns(), READ_AND_WRITE, switched);
     }

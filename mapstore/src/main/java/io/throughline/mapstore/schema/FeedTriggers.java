@@ -71,7 +71,7 @@ final class FeedTriggers {
             return List.of();
         }
         String role = TableShape.quoted(config.database().credentials().user());
-        run(owner, SchemaHistory.script("feed/changes.sql", Map.of("member_role", role)));
+        run(owner, SqlFiles.script("feed/changes.sql", Map.of("member_role", role)));
         UserTables.Found found = UserTables.on(owner, config, UserTables.of(shard, watched));
         List<String> reasons = new ArrayList<>(found.faults());
         for (GridMapConfig map : watched) {
@@ -151,7 +151,7 @@ final class FeedTriggers {
     }
 
     private static String triggersOf(GridMapConfig map, Duration lockWait) {
-        return SchemaHistory.script(
+        return SqlFiles.script(
                 "feed/triggers.sql",
                 Map.of(
                         "function",
@@ -173,7 +173,7 @@ final class FeedTriggers {
     }
 
     void remove(Connection owner) throws SQLException {
-        run(owner, SchemaHistory.script("feed/remove.sql", Map.of()));
+        run(owner, SqlFiles.script("feed/remove.sql", Map.of()));
     }
 
     private void run(Connection owner, String sql) throws SQLException {

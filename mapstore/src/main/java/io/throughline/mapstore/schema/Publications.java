@@ -73,7 +73,7 @@ final class Publications {
         for (GridMapConfig map : config.createdTables()) {
             Table table = Table.of(map);
             List<String> files = new ArrayList<>(ofEveryMap);
-            files.addAll(SchemaHistory.laterScripts(table));
+            files.addAll(SqlFiles.laterScripts(table));
             compare(map.schema(), files, SchemaHistory.placeholders(table));
         }
         return statements.isEmpty()
@@ -92,7 +92,7 @@ final class Publications {
         List<String> files = new ArrayList<>(List.of("subscriber/history.sql"));
         files.addAll(migrations);
         for (String file : files) {
-            TableScript script = TableScript.of(SchemaHistory.script(file, placeholders));
+            TableScript script = TableScript.of(SqlFiles.script(file, placeholders));
             for (String table : script.grows(existing)) {
                 List<String> publishing = Queries.column(connection, OF_TABLE, schema, table);
                 if (!publishing.isEmpty()) {

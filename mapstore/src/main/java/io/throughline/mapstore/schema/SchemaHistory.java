@@ -2,11 +2,6 @@ package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.table.Table.Trait;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,12 +9,9 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -39,7 +31,6 @@ final class SchemaHistory {
     private static final Logger log = LoggerFactory.getLogger(SchemaHistory.class);
     static final String TABLE = "flyway_schema_history";
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
     private static final String FIND = "SELECT FROM pg_namespace WHERE nspname = ?";
 
     private final String shard;
@@ -71,7 +62,7 @@ final class SchemaHistory {
         String schema = GridTables.SCHEMA;
         try (Connection connection = owner.getConnection()) {
             for (String file : pending(owner, schema, "shard")) {
-                String sql = script(file, Map.of("schema", schema, "member_role", quoted(memberRole)));
+                String sql = SqlFiles.script(file, Map.of("schema", schema, "member_role", quoted(memberRole)));
                 if (TableScript.of(sql).grows(Set.of()).isEmpty()) {
                     run(connection, sql);
                 }
@@ -95,15 +86,7 @@ final class SchemaHistory {
     /** A map's schema. */
     void migrateMap(Table table) {
         migrate(table.config().schema(), "map", placeholders(table));
-        laterScripts(table).forEach(file -> runLater(file, table));
-    }
-
-    /** Lists the scripts that a table needs after its migrations, which leave no trace in the history. */
-    static List<String> laterScripts(Table table) {
-        if (table.has(Trait.PLAIN)) {
-            return List.of("expiry/column.sql", "expiry/lifetimes.sql", "expiry/plain_writers.sql");
-        }
-        return table.has(Trait.ROW_ENDS) ? List.of("expiry/column.sql") : List.of();
+        SqlFiles.laterScripts(table).forEach(file -> runLater(file, table));
     }
 
     static Map<String, String> placeholders(Table table) {
@@ -153,7 +136,7 @@ final class SchemaHistory {
     private void runLater(String file, Table table) {
         String schema = table.config().schema();
         try (Connection connection = owner.getConnection()) {
-            run(connection, script(file, placeholders(table)));
+            run(connection, SqlFiles.script(file, placeholders(table)));
         } catch (SQLException e) {
             throw refused(schema, SqlReason.of(e), e);
         }
@@ -167,18 +150,6 @@ final class SchemaHistory {
         }
     }
 
-    static String script(String name, Map<String, String> placeholders) {
-        try (InputStream script =
-                Objects.requireNonNull(SchemaHistory.class.getResourceAsStream("/io/throughline/sql/" + name))) {
-            return PLACEHOLDER
-                    .matcher(new String(script.readAllBytes(), StandardCharsets.UTF_8))
-                    .replaceAll(found ->
-                            Matcher.quoteReplacement(placeholders.getOrDefault(found.group(1), found.group())));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private void migrate(String schema, String folder, Map<String, String> columnTypes) {
         makeIfMissing(schema);
         Map<String, String> placeholders = new HashMap<>(columnTypes);
@@ -187,7 +158,7 @@ final class SchemaHistory {
         try {
             if (dryRun != null) {
                 for (MigrationInfo pending : flyway.info().pending()) {
-                    dryRun.accept(script(folder + "/" + pending.getScript(), placeholders));
+                    dryRun.accept(SqlFiles.script(folder + "/" + pending.getScript(), placeholders));
                 }
                 return;
             }
