@@ -35,7 +35,9 @@ final class EmbeddedMembers implements Deployment {
     static EmbeddedMembers ofGrid(Site site) throws IOException, InterruptedException {
         List<Integer> ports = PortClaims.untilExit(2);
         Path file = DropInFolder.init(site, ports.get(0));
-        return new EmbeddedMembers(ports, config -> Throughline.open(file).join(config));
+        return new EmbeddedMembers(
+                ports,
+                config -> Throughline.newHazelcastInstance(config.setProperty("throughline.config", file.toString())));
     }
 
     @Override
