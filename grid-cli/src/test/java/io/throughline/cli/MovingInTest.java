@@ -292,14 +292,16 @@ class MovingInTest {
     @Test
     void what_is_not_copied_is_named_and_a_map_with_a_store_is_not_loaded() {
         source.getQueue("jobs").add("job");
-        source.getMap("__internal-left").set("a", "v");
+        source.getMap("__mc.left-left").set("a", "v");
+        source.getMap("__library-left").set("a", "v");
         source.getMap("undeclared-left").set("a", "v");
         source.getMap("any-stored-left");
 
         assertThat(move(ExitCode.NO, "--map *-left").out())
                 .contains("queue 'jobs'", "'undeclared-left' is not copied", "has a MapStore")
-                .doesNotContain("__internal");
-        move(ExitCode.DONE, "--map *-left --exclude-map undeclared-*");
+                .contains("'__library-left' is not copied", "two underscores")
+                .doesNotContain("__mc");
+        move(ExitCode.DONE, "--map *-left --exclude-map undeclared-* --exclude-map __*");
         assertThat(initialLoads).hasValue(0);
 
         source.getMap("any-stored-left").set("a", "v");

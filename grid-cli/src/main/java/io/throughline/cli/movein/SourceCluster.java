@@ -10,6 +10,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.access.ClusterFacts;
 import io.throughline.mapstore.hazelcast.access.RawEntries;
 import io.throughline.mapstore.hazelcast.access.SchemaSearch;
+import io.throughline.mapstore.internal.Structure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -40,7 +41,7 @@ final class SourceCluster {
         ClusterFacts facts = new ClusterFacts(client);
         this.client = client;
         this.structures = ask(facts::structures).stream()
-                .filter(structure -> !isInternal(structure.name()))
+                .filter(structure -> !Structure.isHazelcasts(structure.name()))
                 .sorted(Comparator.comparing(ClusterFacts.Structure::name))
                 .toList();
         this.schemas = new SchemaSearch(id -> ask(() -> facts.schema(id)));
@@ -63,11 +64,6 @@ final class SourceCluster {
                     "Nothing was copied, because the source sets byte-order or use-native-byte-order, and the grid holds"
                             + " big-endian objects. Copy the entries with a program that has their classes.");
         }
-    }
-
-    /** Jet, SQL and Management Center use the first prefix, and the ringbuffers of reliable topics the second. */
-    private static boolean isInternal(String name) {
-        return name.startsWith("__") || name.startsWith("_hz_");
     }
 
     List<String> maps() {

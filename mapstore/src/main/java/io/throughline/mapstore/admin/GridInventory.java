@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GridInventory {
 
-    private static final String EXECUTOR = "throughline-inventory";
+    static final String EXECUTOR = "throughline-inventory";
 
     private GridInventory() {}
 

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Asks a member whether a map is stored, which throughline.yaml alone does not tell in a drop-in grid. Stateless. */
 public final class MapStorage {
 
-    private static final String EXECUTOR = "throughline-inventory";
     private static final long PATIENCE_SECONDS = 30;
 
     private MapStorage() {}
@@ -36,7 +35,7 @@ public final class MapStorage {
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(client.getExecutorService(EXECUTOR)
+            return Optional.ofNullable(client.getExecutorService(GridInventory.EXECUTOR)
                     .submitToKeyOwner(new Ask(map), map)
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS));
         } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package io.throughline.mapstore.internal;
 
 import io.throughline.mapstore.config.GridMapConfig;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public record Structure(
         @Nullable Calls calls) {
 
     private static final int LONGEST_SHOWN_NAME = 200;
+    private static final Pattern HAZELCASTS = Pattern.compile("__(jet|sql|mc)[._]|hz:|_hz_");
 
     /** The kinds of structure that can hold data. */
     public enum Kind {
@@ -78,6 +80,11 @@ public record Structure(
 
     /** Structures of different kinds may have the same name. */
     public record Id(Kind kind, String name) {}
+
+    /** Tells whether a name is one of Hazelcast's own. Libraries and applications begin names with two underscores too. */
+    public static boolean isHazelcasts(String name) {
+        return HAZELCASTS.matcher(name).lookingAt();
+    }
 
     public Id id() {
         return new Id(kind, name);

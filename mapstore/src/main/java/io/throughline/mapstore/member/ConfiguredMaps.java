@@ -13,6 +13,7 @@ import io.throughline.mapstore.hazelcast.access.MapConfigs;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.hook.ConfigHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.internal.Structure;
 import io.throughline.mapstore.settings.GivenSettings;
 import io.throughline.mapstore.settings.MapAdditions;
 import io.throughline.mapstore.settings.MapAgreement;
@@ -120,7 +121,7 @@ final class ConfiguredMaps {
             return;
         }
         MapConfig entry = settings.given(map);
-        if (!map.startsWith("__")
+        if (!Structure.isHazelcasts(map)
                 && !entry.getName().equals(GivenSettings.DEFAULT)
                 && !entriesOfStart.contains(entry.getName())) {
             log.info("A map was configured at run time: {}", MapReport.of(map, entry, grid));

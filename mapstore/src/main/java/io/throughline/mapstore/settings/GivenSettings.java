@@ -10,7 +10,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** Finds and reads the entries that an application has written for its maps in Hazelcast's configuration. It changes none of them. */
+/** Finds and reads the entries that an application has written for its maps in Hazelcast's configuration. */
 public final class GivenSettings {
 
     public static final String DEFAULT = "default";
@@ -20,6 +20,15 @@ public final class GivenSettings {
     /** Returns the entry of a map that the application has not configured. */
     public static MapConfig blank(String name) {
         return new MapConfig(name).setBackupCount(MapSettings.BACKUPS);
+    }
+
+    /** Hazelcast goes by an entry's key. So an application may put one without a name into {@code getMapConfigs()}, as JHipster's do. */
+    static void nameEntries(Config hazelcast) {
+        hazelcast.getMapConfigs().forEach((key, entry) -> {
+            if (entry.getName() == null) {
+                entry.setName(key);
+            }
+        });
     }
 
     /** Returns the entry that a stored map has when nothing is added at run time. */

@@ -42,6 +42,7 @@ public final class HazelcastSettings {
      */
     public static void complete(Config hazelcast, GridConfig grid) {
         hazelcast.setProperty(COMPLETED, "true");
+        GivenSettings.nameEntries(hazelcast);
         if (!MapAdditions.areMadeAtLookup(grid)) {
             grid.maps().forEach(map -> completeEntry(hazelcast, map, grid));
         }

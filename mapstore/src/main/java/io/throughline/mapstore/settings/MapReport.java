@@ -8,6 +8,7 @@ import com.hazelcast.spi.merge.DiscardMergePolicy;
 import com.hazelcast.spi.merge.PutIfAbsentMergePolicy;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.internal.Structure;
 import io.throughline.mapstore.writer.Membership;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class MapReport {
 
     private record Line(String map, String stored, List<String> differences) {}
-
-    private static final String HAZELCASTS = "__";
 
     private MapReport() {}
 
@@ -48,7 +47,8 @@ public final class MapReport {
                     .filter(pattern -> !StoredMap.takes(pattern, entry))
                     .forEach(pattern -> lines.add(line(key, entry, pattern, grid)));
             if (patterns.isEmpty()
-                    && !key.startsWith(HAZELCASTS)
+                    && !Structure.isHazelcasts(key)
+                    && !key.equals(UndeclaredMapSettings.INTERNAL + "*")
                     && !key.equals(GivenSettings.DEFAULT)
                     && !GivenSettings.hasOurStore(entry)
                     && stored.stream().noneMatch(map -> map.name().equals(key))) {

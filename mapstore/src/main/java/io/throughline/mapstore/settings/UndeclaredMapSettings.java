@@ -1,5 +1,7 @@
 package io.throughline.mapstore.settings;
 
+import static io.throughline.mapstore.settings.GivenSettings.DEFAULT;
+
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.MapStoreConfig;
@@ -11,11 +13,10 @@ import java.util.stream.Stream;
 /** Hazelcast has settings for a map of any name. These are what is left for a map that nobody has named. */
 public final class UndeclaredMapSettings {
 
-    private static final String DEFAULT = "default";
     private static final Set<String> CATCH_ALL = Set.of(DEFAULT, "*");
 
     /** Jet's and SQL's maps have settings of their own, those of Management Center and tiered storage haven't. */
-    private static final String INTERNAL = "__";
+    static final String INTERNAL = "__";
 
     private static final String REFUSING = "throughline.refuses-undeclared";
 

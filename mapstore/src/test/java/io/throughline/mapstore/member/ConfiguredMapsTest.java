@@ -121,6 +121,7 @@ class ConfiguredMapsTest {
                         .setPartitioningStrategyConfig(new PartitioningStrategyConfig(new StringPartitioningStrategy()))
                         .addEntryListenerConfig(new EntryListenerConfig(listener, false, false)))
                 .addQueueConfig(new QueueConfig("cached-*").setMaxSize(7));
+        config.getMapConfigs().put("nameless.*", new MapConfig().setTimeToLiveSeconds(600));
         ofNextMember.accept(config);
     }
 
@@ -214,6 +215,13 @@ class ConfiguredMapsTest {
                 .singleElement()
                 .asString()
                 .contains("a time to live of 7200 s");
+    }
+
+    @Test
+    void an_entry_without_a_name_applies_by_its_key() {
+        client.getMap("nameless.User").set("k", "v");
+
+        assertThat(sum("ttl_ms / 1000", "nameless.User")).isEqualTo(600);
     }
 
     @Test
