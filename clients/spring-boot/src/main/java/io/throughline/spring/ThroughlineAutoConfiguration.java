@@ -22,6 +22,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.util.StringUtils;
 
 /**
  * Makes the application a client or a member of the grid. Beans are destroyed in the reverse order of their making: those with
@@ -76,7 +77,10 @@ public class ThroughlineAutoConfiguration {
                 ClientConfig settings =
                         clientSettings.getIfAvailable(() -> dropIn ? boot.ofClient() : HazelcastFile.ofClient(file));
                 properties.nearCache().forEach(map -> NearCaches.enable(settings, map));
-                yield HazelcastClient.newHazelcastClient(settings);
+                // As in Spring Boot, application contexts share a client that has a name.
+                yield dropIn && StringUtils.hasText(settings.getInstanceName())
+                        ? HazelcastClient.getOrCreateHazelcastClient(settings)
+                        : HazelcastClient.newHazelcastClient(settings);
             }
         };
     }

@@ -10,6 +10,7 @@ import io.throughline.cli.RunningGrid;
 import io.throughline.cli.shards.ExistingMaps;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.UserTableConfig;
 import java.time.Duration;
 import java.util.Locale;
@@ -62,7 +63,11 @@ final class MapList {
             if (existing.unread().isEmpty() && !existing.names().contains(name)) {
                 throw new CommandFailed(
                         ExitCode.USAGE,
-                        "Map '" + name + "' has no entries. The maps that exist: " + existing.summary() + ".");
+                        "Map '" + name
+                                + (MapPatterns.yields(map)
+                                        ? "' has no entries, or the members keep it in memory, which 'status' shows. The stored maps: "
+                                        : "' has no entries. The maps that exist: ")
+                                + existing.summary() + ".");
             }
         }
         return map;

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Handles the settings that are added for a plain map which this member has already.
  *
  * <p>After a restart, the purge of expired rows creates maps before their application is back. Such a map is dropped from memory, so the
- * settings apply. A map that a program has opened keeps all but its lifetime. A member that joins later would use the new settings,
+ * settings apply. A map that a program has opened keeps its settings, as in Hazelcast. A member that joins later would use the new ones,
  * though, and might keep its part of the map in memory. A mark prevents that. It is itself a run-time entry, so it reaches each member
  * together with the settings, and lasts exactly as long. Thread-safe.
  */
@@ -43,7 +43,15 @@ final class LateSettings {
         return opened.contains(map) || settings.wasAdded(MARK + map);
     }
 
+    /** An application may also set a lifetime through the running member's {@code getMapConfig}, of which no listener hears. */
     void opened(String map) {
+        MapConfig inForce = settings.inForce(map);
+        if (inForce != null
+                && isPlain(map)
+                && isUnused(map)
+                && !GivenSettings.lifetime(inForce).equals(GivenSettings.lifetime(settings.given(map)))) {
+            settings.forget(map);
+        }
         if (isPlain(map)) {
             opened.add(map);
         }
@@ -55,6 +63,10 @@ final class LateSettings {
 
     private boolean isPlain(String map) {
         return grid.map(map).filter(GridMapConfig::isPlain).isPresent();
+    }
+
+    private boolean isUnused(String map) {
+        return !opened.contains(map) && !settings.hasListeners(map);
     }
 
     void added(MapConfig entry) {
@@ -77,11 +89,11 @@ final class LateSettings {
     }
 
     private void apply(String map, MapConfig entry) {
-        if (settings.inForce(map) != null && !opened.contains(map) && !settings.hasListeners(map)) {
+        if (settings.inForce(map) != null && isUnused(map)) {
             settings.forget(map);
         } else if (settings.inForce(map) != null) {
             log.warn(
-                    "Of the settings that were added for map {}, only the lifetime applies on this member, because the map is in use. Add them before its first use, or put them into the members' configuration",
+                    "The settings that were added for map {} have no effect on this member, because the map is in use. Add them before its first use, or put them into the members' configuration",
                     map);
         }
         if (GivenSettings.whyInMemory(entry).isPresent()

@@ -224,13 +224,41 @@ class ConfiguredMapsTest {
         assertThat(sum("ttl_ms / 1000", "nameless.User")).isEqualTo(600);
     }
 
+    private void letThePurgeCreate(String map) {
+        IMap<String, String> before = client.getMap("before-" + map);
+        before.set("expired", "v");
+        before.set("kept", "v", 0, TimeUnit.SECONDS);
+        execute(
+                "UPDATE app.entries SET map = '%1$s', expires_at = expires_at - interval '1 day' WHERE map = 'before-%1$s'"
+                        .formatted(map));
+        soon().until(() -> sum("1", map) == 1);
+    }
+
+    @Test
+    void an_edited_lifetime_applies_although_the_purge_has_created_the_map_before() {
+        letThePurgeCreate("purged");
+
+        member.getConfig().getMapConfig("purged").setTimeToLiveSeconds(9_000);
+        member.getMap("purged").set("new", "v");
+
+        assertThat(sum("ttl_ms / 1000", "purged")).isEqualTo(9_000);
+        assertThat(member.getMap("purged").keySet()).containsOnly("kept", "new");
+    }
+
+    @Test
+    void a_map_in_use_keeps_its_lifetime_and_the_log_says_so() {
+        member.getMap("busy").set("k", "v");
+
+        member.getConfig().addMapConfig(new MapConfig("busy").setTimeToLiveSeconds(7_200));
+        member.getMap("busy").set("k", "w");
+
+        assertThat(sum("ttl_ms / 1000", "busy")).isEqualTo(3_600);
+        awaitLine("added for map busy have no effect");
+    }
+
     @Test
     void settings_apply_although_the_purge_has_created_the_map_before() {
-        client.getMap("before-restart").set("expired", "v");
-        client.getMap("before-restart").set("kept", "v", 0, TimeUnit.SECONDS);
-        execute(
-                "UPDATE app.entries SET map = 'restarted', expires_at = expires_at - interval '1 day' WHERE map = 'before-restart'");
-        soon().until(() -> sum("1", "restarted") == 1);
+        letThePurgeCreate("restarted");
 
         client.getConfig()
                 .addMapConfig(new MapConfig("restarted").setBackupCount(3).setTimeToLiveSeconds(7_200));
