@@ -9,14 +9,3 @@ hazelcast:
       attributes:
         principalName:
           extractor-class-name: org.springframework.session.hazelcast.PrincipalNameExtractor
-
-  # Members deserialize a session to update it or to read its user's name. Never allow all of org.springframework: other
-  # packages there have classes with which a client could run code on the members.
-  serialization:
-    java-serialization-filter:
-      whitelist:
-        prefix:
-          - org.springframework.session.
-          - org.springframework.security.authentication.
-          - org.springframework.security.core.
-          - org.springframework.security.web.

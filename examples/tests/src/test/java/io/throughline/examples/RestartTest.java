@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RestartTest {
 
+    private static final String SPRING = "org.springframework.session, org.springframework.security";
+
     private final Path folder = TemporaryFolder.create("throughline-restart-");
     private final int port = PortClaims.untilExit(1).get(0);
     private final String address = "127.0.0.1:" + port;
@@ -47,7 +49,7 @@ class RestartTest {
             Browser laptop = visits.newBrowser();
             Browser phone = visits.newBrowser();
             try (LocalShards shards = startShards();
-                    MemberProcess member = startMember(shards, "")) {
+                    MemberProcess member = startMember(shards, SPRING)) {
                 assertThat(customers.run("add", "17", "Ada")).isEqualTo("Customer[name=Ada, points=0]");
                 visits.awaitServing();
                 phone.logIn();
@@ -58,7 +60,7 @@ class RestartTest {
             // Only the entry processor needs the classes of the customers on the member.
             CustomersProgram.copyTo(memberJars.resolve("customers.jar"));
             try (LocalShards shards = startShards();
-                    MemberProcess member = startMember(shards, "allowed-packages: [com.example.customers]");
+                    MemberProcess member = startMember(shards, SPRING + ", com.example.customers");
                     Connection shard = shards.connect(shards.shard("shard-1").primary())) {
                 assertThat(customers.run("show", "17")).isEqualTo("Customer[name=Ada, points=0]");
                 assertThat(customers.run("reward", "17", "5")).isEqualTo("Customer[name=Ada, points=5]");
@@ -124,7 +126,7 @@ class RestartTest {
     }
 
     /** The only map that the member declares is Spring Session's, with the files that the example ships. */
-    private MemberProcess startMember(LocalShards shards, String settings) throws IOException, URISyntaxException {
+    private MemberProcess startMember(LocalShards shards, String packages) throws IOException, URISyntaxException {
         Files.writeString(
                 folder.resolve("hazelcast.yaml"),
                 HazelcastYaml.forMembers(List.of(address)).replaceFirst("(?s)\n  map:\n.*?\n\n", "\n") + "  import: ['"
@@ -135,14 +137,14 @@ class RestartTest {
                 migration: {password-file: %s}
                 shards: {shard-1: {hosts: ["%s"]}}
                 undeclared-maps: store
-                %s
+                allowed-packages: [%s]
                 maps:
                 %s
                 """.formatted(
                         shards.secrets().application(),
                         shards.secrets().owner(),
                         String.join("\", \"", shards.hosts("shard-1")),
-                        settings,
+                        packages,
                         Files.readString(VisitsService.EXAMPLE.resolve("grid/map.yaml"))));
         Path application = CustomersProgram.placeOf(Customers.class);
         List<Path> withoutApplication = Stream.of(
