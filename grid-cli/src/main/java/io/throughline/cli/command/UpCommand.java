@@ -174,6 +174,8 @@ final class UpCommand implements Callable<Integer> {
                         .print(screen);
                 screen.printRaw(LAST_LINE);
                 restarts.serveUntil(stop);
+                MemoryOnlyNotice.beforeStop(
+                        "This data is in memory only, and is lost now", running.directory(), screen);
                 screen.print("Stopping …");
             } finally {
                 watch.close();
