@@ -7,6 +7,11 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.jet.Util;
+import com.hazelcast.jet.pipeline.Pipeline;
+import com.hazelcast.jet.pipeline.Sinks;
+import com.hazelcast.jet.pipeline.Sources;
+import com.hazelcast.jet.pipeline.test.TestSources;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.settings.ApplicationSettings;
@@ -63,6 +68,23 @@ class EmbeddedStartTest {
                         .getMap("carts")
                         .get(1L))
                 .isEqualTo(new Cart("tea"));
+    }
+
+    @Test
+    void jet_writes_to_a_plain_map_and_is_refused_a_scan_of_its_memory(GridDatabase database) {
+        Config config = application(database);
+        config.getJetConfig().setEnabled(true);
+        HazelcastInstance member = keep(Throughline.newHazelcastInstance(config));
+        Pipeline write = Pipeline.create();
+        write.readFrom(TestSources.items(List.of(Util.entry(1, "tea")))).writeTo(Sinks.map("items"));
+        Pipeline scan = Pipeline.create();
+        scan.readFrom(Sources.map("items")).writeTo(Sinks.noop());
+
+        member.getJet().newJob(write).join();
+
+        assertThat(member.getMap("items").iterator().next().getValue()).isEqualTo("tea");
+        assertThatThrownBy(() -> member.getJet().newJob(scan).join())
+                .hasMessageContaining("cannot scan the stored map items");
     }
 
     @Test

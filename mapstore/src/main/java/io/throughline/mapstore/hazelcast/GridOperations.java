@@ -2,6 +2,7 @@ package io.throughline.mapstore.hazelcast;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastException;
+import com.hazelcast.internal.iteration.IterationPointer;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
@@ -9,6 +10,7 @@ import com.hazelcast.map.impl.operation.DefaultMapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.MapOperationProvider;
 import com.hazelcast.map.impl.operation.MapOperationProviders;
+import com.hazelcast.map.impl.query.Query;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
@@ -114,6 +116,34 @@ final class GridOperations extends MapOperationProviders {
             return isPlain(map)
                     ? new BinaryOperationFactory(new EvictAllOperations.Copies(map), service.getNodeEngine())
                     : super.createEvictAllOperationFactory(map);
+        }
+
+        @Override
+        public MapOperation createFetchEntriesOperation(String map, IterationPointer[] pointers, int size) {
+            refuseScanOfMemory(map);
+            return super.createFetchEntriesOperation(map, pointers, size);
+        }
+
+        @Override
+        public MapOperation createFetchWithQueryOperation(
+                String map, IterationPointer[] pointers, int size, Query query) {
+            refuseScanOfMemory(map);
+            return super.createFetchWithQueryOperation(map, pointers, size, query);
+        }
+
+        /** SQL scans through Jet's map source. Only the caller tells that from our tools, which read memory on purpose. */
+        private void refuseScanOfMemory(String map) {
+            if (isPlain(map)
+                    && StackWalker.getInstance()
+                            .walk(frames -> frames.anyMatch(
+                                    frame -> frame.getClassName().startsWith("com.hazelcast.jet.impl.connector.")))) {
+                throw new RefusedException(
+                        ErrorCode.WHOLE_MAP_REFUSED,
+                        "Jet and Hazelcast's SQL cannot scan the stored map " + map
+                                + ", because they would find only the entries in"
+                                + " memory. Use the map's own queries or iterator, or list it under excluded-maps in throughline.yaml",
+                        null);
+            }
         }
 
         private boolean isPlain(String map) {
