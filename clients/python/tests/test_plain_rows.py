@@ -60,6 +60,19 @@ def test_a_condition_that_a_member_decides_keeps_the_row(open_resilient: Open, g
             shard.execute("DELETE FROM throughline.intercepted_map WHERE map = %s", (MAP,))
 
 
+def test_a_direct_read_lets_the_idle_time_begin_anew(open_resilient: Open, grid: GridUnderTest, shards: Shards, key: str) -> None:
+    resilient = open_resilient(fallback=PATIENT).map(MAP)
+    resilient.put_if_absent(key, "value")
+    with grid.connect(shards.owner(key)) as shard:
+        shard.execute("UPDATE plain_rows.entries SET max_idle_ms = 10800000, ttl_ms = 0, expires_at = now() + '1 hour' WHERE key = %s", (key,))
+        assert resilient.get(key).served_by is ServedBy.SHARD
+
+        deadline = time.monotonic() + 60
+        while shard.execute("SELECT 1 FROM plain_rows.entries WHERE key = %s AND expires_at < now() + '2 hours'", (key,)).fetchone():
+            assert time.monotonic() < deadline
+            time.sleep(0.05)
+
+
 @pytest.mark.parametrize("release", ["6f123ea", "25e2933", "d63f366"])
 def test_a_client_of_an_earlier_release_cannot_start(release: str, grid: GridUnderTest, tmp_path: Path) -> None:
     library = tmp_path / "client.zip"

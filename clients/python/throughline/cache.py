@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from hazelcast.errors import HazelcastError
 from hazelcast.future import Future
 from hazelcast.proxy.map import Map
 from hazelcast.serialization.data import Data
@@ -13,6 +14,9 @@ from throughline.copy_eviction import drop_copy
 from throughline.near_copies import Copy, NearCopies
 from throughline.outcomes import Reading, ServedBy
 from throughline.rows import InvalidRow, Key
+
+# Without a member, each report waits in Hazelcast for two minutes.
+_MOST_REPORTS = 10_000
 
 
 class Cache:
@@ -28,6 +32,7 @@ class Cache:
         self._keys = conversions.keys
         self._from_cache = conversions.from_cache
         self._near = near
+        self._reported: set[Key] = set()
         # Hazelcast's API has no get that skips the Near Cache, so this is a second proxy of the same map that has none.
         self._owners: Map[Any, Any] = Map(proxy.service_name, proxy.name, proxy._context)  # type: ignore[no-untyped-call]
         # A value that this client cannot deserialize then fails with InvalidRow, and is not mistaken for a member's failure.
@@ -50,6 +55,16 @@ class Cache:
         serialized = self._serialized(key)
         reservation = self._near.reserve(serialized)
         return self._owners.get(serialized).continue_with(_keep, reservation)
+
+    def report_read(self, key: Key) -> None:
+        """Repeats a direct read on the key's owner, because only a member lets an entry's idle time begin anew. Nobody waits for it."""
+        if key in self._reported or len(self._reported) >= _MOST_REPORTS:
+            return
+        self._reported.add(key)
+        try:
+            self._owners.contains_key(self._keys.cached(key)).add_done_callback(lambda _: self._reported.discard(key))
+        except HazelcastError:
+            self._reported.discard(key)
 
     def set(self, key: Key, value: Any, ttl_millis: int) -> Future[None]:
         written = self._proxy.set(self._keys.cached(key), value, _seconds(ttl_millis))  # type: ignore[arg-type]

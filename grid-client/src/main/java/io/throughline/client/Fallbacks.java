@@ -35,6 +35,7 @@ final class Fallbacks implements AutoCloseable {
     private final MemberBreakers breakers;
     private final Overlay overlay;
     private final Invalidations invalidations;
+    private final ReadReports readReports = new ReadReports();
     private final ClientMeters meters;
     private final ScheduledThreadPoolExecutor timer = newTimer();
     private final ExecutorService completions = newPool("throughline-client", CORES);
@@ -109,6 +110,10 @@ final class Fallbacks implements AutoCloseable {
 
     Invalidations invalidations() {
         return invalidations;
+    }
+
+    ReadReports readReports() {
+        return readReports;
     }
 
     ClientMeters meters() {

@@ -130,6 +130,9 @@ final class ResilientRead<V> {
                     fallbacks.overlay().add(map, read.key());
                 }
                 complete(found.value(), ServedBy.SHARD);
+                if (permit == null && found.value() != null && read.isOfPlainMap()) {
+                    fallbacks.readReports().send(map, read.key(), cache);
+                }
             } else {
                 Permit.giveBack(permit, false);
                 result.completeExceptionally(failure);

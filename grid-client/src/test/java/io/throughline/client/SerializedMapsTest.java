@@ -466,6 +466,31 @@ class SerializedMapsTest {
                         .containsExactly("02:00:00"));
     }
 
+    @Test
+    void a_direct_read_of_a_plain_map_lets_the_idle_time_begin_anew() throws IOException {
+        Path direct = Files.writeString(
+                settings.resolveSibling("direct.yaml"),
+                Files.readString(settings).replace("overlay: 15s", "overlay: 60s"));
+        try (ResilientGrid other = ResilientGrid.open(client, direct, new SimpleMeterRegistry())) {
+            ResilientMap<String> map = other.map("plain");
+            map.putIfAbsent("idle", "v");
+            SHARDS.forEach(
+                    shard -> shared.sql(shard, "serialized")
+                            .update(
+                                    "UPDATE plain.entries SET ttl_ms = 0, max_idle_ms = 10800000, expires_at = now() + interval '1 hour' WHERE key = 'idle'"));
+
+            assertThat(map.get("idle").servedBy()).isEqualTo(ServedBy.SHARD);
+
+            String renewed =
+                    "SELECT key FROM plain.entries WHERE key = 'idle' AND expires_at > now() + interval '2 hours'";
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> SHARDS.stream()
+                            .anyMatch(shard -> !shared.sql(shard, "serialized")
+                                    .column(renewed)
+                                    .isEmpty()));
+        }
+    }
+
     private void with(MapInterceptor interceptor, Runnable calls) {
         String id = member.getMap("intercepted").addInterceptor(interceptor);
         try {

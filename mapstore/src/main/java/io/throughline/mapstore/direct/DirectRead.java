@@ -6,6 +6,7 @@ import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
+import io.throughline.mapstore.table.Table;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,10 @@ public final class DirectRead {
     /** Returns the key in a form that Hazelcast takes. It is immutable, and fit for a hash map. */
     public Object key() {
         return Serialization.forHazelcast(row.key().toObject());
+    }
+
+    public boolean isOfPlainMap() {
+        return row.table().has(Table.Trait.PLAIN);
     }
 
     public String shard() {

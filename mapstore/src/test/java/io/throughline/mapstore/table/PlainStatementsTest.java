@@ -13,6 +13,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Random;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.postgresql.PGConnection;
@@ -55,6 +57,30 @@ class PlainStatementsTest {
             maintain(table, connection);
 
             assertThat(Sql.of(ROWS_READ).number(connection)).isBetween(1L, ROWS / 10L);
+        }
+    }
+
+    @Test
+    void members_and_shards_agree_on_the_end_of_a_row(GridDatabase database) throws SQLException {
+        String end = EntriesLayout.endIfUsedNow("to_timestamp(0)", "ttl", "idle")
+                .replace("clock_timestamp()", "to_timestamp(used)");
+        String query =
+                "SELECT coalesce(round(extract(epoch FROM %s) * 1000), %s)::bigint FROM (VALUES (?, ?, ?)) AS given (ttl, idle, used)"
+                        .formatted(end, Long.MAX_VALUE);
+        Random random = new Random(54);
+        LongSupplier time = () -> random.nextInt(5) == 0 ? 0 : random.nextLong(1L << random.nextInt(41));
+        try (Connection connection = database.connect("shard-1")) {
+            for (int round = 0; round < 1_000; round++) {
+                Lifetime lifetime = new Lifetime(time.getAsLong(), time.getAsLong());
+                long second = time.getAsLong() / 1_000;
+                assertThat(Sql.of(query)
+                                .with(lifetime.ttlMillis())
+                                .with(lifetime.maxIdleMillis())
+                                .with(second)
+                                .number(connection))
+                        .as("%s, used at second %s", lifetime, second)
+                        .isEqualTo(lifetime.end(0, second * 1_000));
+            }
         }
     }
 

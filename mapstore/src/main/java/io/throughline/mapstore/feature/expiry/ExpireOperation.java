@@ -6,16 +6,19 @@ import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.hazelcast.correction.LocalOperation;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.store.TimedWrite;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Removes the entries of some keys if their rows have expired. It waits in the queue of its map and partition like any write, so it never
- * comes between another operation's load and its store, and its events keep their order.
+ * comes between another operation's load and its store, and its events keep their order. It leaves out the rows that wait for
+ * {@link Renewals}.
  */
 final class ExpireOperation extends LocalOperation {
 
@@ -33,6 +36,17 @@ final class ExpireOperation extends LocalOperation {
 
     @Override
     public Step<?> getStartingStep() {
+        List<Data> unread = new ArrayList<>(keys);
+        return RoutedStep.step(
+                state -> {
+                    if (state.getRecordStore() instanceof PlainRecordStore records) {
+                        unread.removeAll(records.renewalsDueBy(Long.MAX_VALUE).keySet());
+                    }
+                },
+                expire(unread));
+    }
+
+    private IMapOpStep expire(List<Data> unread) {
         return new IMapOpStep() {
             @Override
             public boolean isStoreStep() {
@@ -46,7 +60,7 @@ final class ExpireOperation extends LocalOperation {
                 }
                 StoreArguments arguments = StoreArguments.of(mapContainer);
                 Map<Object, Object> writes = new LinkedHashMap<>();
-                keys.forEach(key -> writes.put(arguments.key(key), new TimedWrite(null, Expiry.REACHED)));
+                unread.forEach(key -> writes.put(arguments.key(key), new TimedWrite(null, Expiry.REACHED)));
                 mapContainer.getMapStoreContext().getMapStoreWrapper().storeAll(writes);
             }
 

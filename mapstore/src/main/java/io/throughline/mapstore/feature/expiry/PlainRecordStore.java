@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * hears of a copy that enters or leaves memory.
  *
  * <p>A read of an entry with a max-idle time asks {@link Renewals} to move the row's end, and does not wait for that. If the old end is
- * near, the partition's next operations wait instead ({@link PlainRoute}), so they cannot find the row expired.
+ * near, the key's next operations wait instead ({@link RenewalWait}), so they cannot find the row expired.
  */
 @SuppressWarnings("rawtypes") // as Hazelcast's
 final class PlainRecordStore extends ExpiringRecordStore {
@@ -45,8 +45,10 @@ final class PlainRecordStore extends ExpiringRecordStore {
     private final Map<Object, LoadedLife> loadedLives;
     private final Lifetime ofMap;
 
-    /** Each batch of renewals that is under way, with the earliest end among its rows. */
-    private final Map<CompletableFuture<?>, Long> renewing = new HashMap<>();
+    /** @param end when the row ends without this renewal */
+    private record Renewal(CompletableFuture<?> written, long end) {}
+
+    private final Map<Data, Renewal> renewing = new HashMap<>();
 
     /**
      * @param renew takes a key as the store does
@@ -115,6 +117,16 @@ final class PlainRecordStore extends ExpiringRecordStore {
         used(key, now);
     }
 
+    /** A get that an entry processor calls runs without steps, and Hazelcast then uses only an entry that was in memory. */
+    @Override
+    public @Nullable Object get(Data key, boolean backup, Address caller, boolean touch) {
+        Object value = super.get(key, backup, caller, touch);
+        if (touch && !backup && getRecord(key) != null) {
+            used(key, getNow());
+        }
+        return value;
+    }
+
     /** Lets an entry's idle time begin anew. */
     void used(Data key, long now) {
         if (isLoadingAhead()) {
@@ -123,8 +135,13 @@ final class PlainRecordStore extends ExpiringRecordStore {
         ExactExpiry.Times times = times(key);
         long end = times == null ? now : times.rowEnd();
         if (times == null || times.renewsRow(now)) {
-            renewing.keySet().removeIf(CompletableFuture::isDone);
-            renewing.merge(renew.apply(StoreArguments.of(mapContainer).key(key)), end, Math::min);
+            CompletableFuture<?> written =
+                    renew.apply(StoreArguments.of(mapContainer).key(key));
+            renewing.merge(
+                    key,
+                    new Renewal(written, end),
+                    (earlier, next) ->
+                            earlier.written().isDone() ? next : new Renewal(written, Math.min(end, earlier.end())));
         }
     }
 
@@ -133,14 +150,18 @@ final class PlainRecordStore extends ExpiringRecordStore {
     }
 
     /** Returns the unfinished renewals of rows that would otherwise end before the given time. */
-    List<CompletableFuture<?>> renewalsDueBy(long time) {
-        renewing.keySet().removeIf(CompletableFuture::isDone);
-        return renewing.isEmpty()
-                ? List.of()
-                : renewing.entrySet().stream()
-                        .filter(batch -> batch.getValue() <= time)
-                        .<CompletableFuture<?>>map(Map.Entry::getKey)
-                        .toList();
+    Map<Data, CompletableFuture<?>> renewalsDueBy(long time) {
+        if (renewing.isEmpty()) {
+            return Map.of();
+        }
+        renewing.values().removeIf(renewal -> renewal.written().isDone());
+        Map<Data, CompletableFuture<?>> due = new HashMap<>();
+        renewing.forEach((key, renewal) -> {
+            if (renewal.end() <= time) {
+                due.put(key, renewal.written());
+            }
+        });
+        return due;
     }
 
     /** Tells whether a listener or a query cache could tell an added entry from an updated one. Near Caches listen too, but cannot. */

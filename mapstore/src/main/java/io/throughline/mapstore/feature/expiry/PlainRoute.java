@@ -14,6 +14,7 @@ import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
 import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
 import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.impl.operation.steps.DeleteOpSteps;
 import com.hazelcast.map.impl.operation.steps.GetOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
@@ -23,15 +24,14 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
 import com.hazelcast.map.impl.tx.TxnSetOperation;
-import com.hazelcast.spi.impl.operationservice.BackupOperation;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -40,22 +40,16 @@ import org.jspecify.annotations.Nullable;
 /** The steps that keep the answers and events of a plain map from depending on what is in memory. */
 final class PlainRoute {
 
-    /** An operation's load or store usually reaches the shard within this time. */
-    private static final long SOON_MILLIS = 200;
-
-    /** A shard that takes no renewals may still answer reads. */
-    private static final long PATIENCE_MILLIS = 2_000;
-
     private PlainRoute() {}
 
     static @Nullable Route around(@Nullable Route usual, State state) {
         Route own = of(state);
         Route route = own == null ? usual : step -> own.inPlaceOf(usual == null ? step : usual.inPlaceOf(step));
-        List<CompletableFuture<?>> due = records(state).renewalsDueBy(state.getNow() + SOON_MILLIS);
-        if (due.isEmpty() || state.getOperation() instanceof BackupOperation) {
+        Runnable wait = RenewalWait.of(state);
+        if (wait == null) {
             return route;
         }
-        Route waiting = once(step -> true, step -> RoutedStep.waiting(same -> await(due, state), () -> step));
+        Route waiting = once(step -> true, step -> RoutedStep.waiting(same -> wait.run(), () -> step));
         return step -> {
             IMapOpStep next = waiting.inPlaceOf(step);
             return route == null || next != step ? next : route.inPlaceOf(step);
@@ -74,6 +68,9 @@ final class PlainRoute {
         }
         if (operation instanceof PlainOperations.Evict && records(state).hasInterceptors()) {
             return withStoredValue(state);
+        }
+        if (operation instanceof PlainOperations.Delete) {
+            return step -> step == RemoveOpSteps.LOAD ? unlessDamaged(step, DeleteOpSteps.DELETE, state) : step;
         }
         if (operation instanceof GetEntryViewOperation) {
             return step -> stepOfView(step, state);
@@ -106,13 +103,33 @@ final class PlainRoute {
                 step -> step == PutOpSteps.PROCESS
                         && state.getOldValue() == null
                         && !records(state).hasInterceptors(),
-                step -> PutOpSteps.LOAD);
+                step -> unlessDamaged(PutOpSteps.LOAD, step, state));
         return step -> {
             if (step == PutOpSteps.STORE) {
                 state.setEntryEventType(state.getOldValue() == null ? EntryEventType.ADDED : EntryEventType.UPDATED);
             }
             return loading.inPlaceOf(step);
         };
+    }
+
+    /** A set or a delete loads only for its event, and must stay the way to get rid of a damaged row. Such a row counts as absent. */
+    private static IMapOpStep unlessDamaged(IMapOpStep load, IMapOpStep otherwise, State state) {
+        AtomicBoolean damaged = new AtomicBoolean();
+        return RoutedStep.waiting(
+                same -> {
+                    try {
+                        load.runStep(state);
+                    } catch (HazelcastException failure) {
+                        if (CodedMessage.of(failure)
+                                .filter(coded -> coded.code().equals(ErrorCode.ROW_DAMAGED.name()))
+                                .isEmpty()) {
+                            throw failure;
+                        }
+                        damaged.set(true);
+                        records(state).rowsChanged(List.of(state.getKey()));
+                    }
+                },
+                () -> damaged.get() ? otherwise : load.nextStep(state));
     }
 
     /** Hazelcast shows an evicted value to {@code interceptRemove}, but ignores the result. */
@@ -206,16 +223,5 @@ final class PlainRoute {
         return millis == TimeToLive.NONE
                 ? Long.MAX_VALUE
                 : ExpirationTimeSetter.toMillis(ExpirationTimeSetter.toSeconds(millis));
-    }
-
-    /** Only the purge fails if the renewals take too long. It tries again later. */
-    private static void await(List<CompletableFuture<?>> renewals, State state) {
-        boolean renewed = CompletableFuture.allOf(renewals.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> true)
-                .completeOnTimeout(false, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
-        if (!renewed && state.getOperation() instanceof ExpireOperation) {
-            throw new HazelcastException("the shard has not taken the new ends of entries that were read");
-        }
     }
 }

@@ -6,12 +6,12 @@ import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.RowAddress;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +37,7 @@ final class Renewals implements MemberShard.Task {
 
     /** The rows of one table that wait together. */
     private static final class Batch {
-        final Set<RowAddress> rows = new LinkedHashSet<>();
-        final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+        final Map<RowAddress, CompletableFuture<Boolean>> rows = new LinkedHashMap<>();
         long bytes;
     }
 
@@ -58,13 +57,13 @@ final class Renewals implements MemberShard.Task {
         this.thread = new Thread(this::run, "throughline-" + pool.shard() + "-renewals");
     }
 
-    /** The result completes when the row's batch is written. It never fails. */
+    /** The result completes when the row is written, or at once if too many rows wait. It never fails. */
     synchronized CompletableFuture<?> renew(RowAddress row) {
         if (waiting.isEmpty()) {
             notifyAll();
         }
         Batch batch = waiting.computeIfAbsent(row.table().name(), table -> new Batch());
-        if (batch.bytes < MOST_BYTES && batch.rows.add(row)) {
+        if (batch.bytes < MOST_BYTES && batch.rows.putIfAbsent(row, new CompletableFuture<>()) == null) {
             batch.bytes += ROW_OVERHEAD_BYTES + row.key().estimatedBytes();
             if (batch.bytes >= MOST_BYTES) {
                 log.warn(
@@ -73,7 +72,7 @@ final class Renewals implements MemberShard.Task {
                         pool.shard());
             }
         }
-        return batch.done;
+        return batch.rows.getOrDefault(row, CompletableFuture.completedFuture(false));
     }
 
     @Override
@@ -108,16 +107,22 @@ final class Renewals implements MemberShard.Task {
         waiting.entrySet().removeIf(table -> sending.putIfAbsent(table.getKey(), table.getValue()) == null);
     }
 
-    /** A locked row goes into the next batch. The purge skips it too. */
+    /** A locked row goes into the next batch. */
     private boolean send(Batch batch) {
         try (ShardConnection connection = pool.connect()) {
             while (!batch.rows.isEmpty()) {
                 List<RowAddress> rows =
-                        batch.rows.stream().limit(ROWS_EACH_STATEMENT).toList();
-                for (RowAddress locked : rows.get(0).table().lifetimes().renew(connection.jdbc(), rows)) {
-                    var unused = renew(locked);
+                        batch.rows.keySet().stream().limit(ROWS_EACH_STATEMENT).toList();
+                Set<RowAddress> locked =
+                        Set.copyOf(rows.get(0).table().lifetimes().renew(connection.jdbc(), rows));
+                for (RowAddress row : rows) {
+                    CompletableFuture<Boolean> done = Objects.requireNonNull(batch.rows.remove(row));
+                    if (locked.contains(row)) {
+                        repeat(row, done);
+                    } else {
+                        done.complete(true);
+                    }
                 }
-                rows.forEach(batch.rows::remove);
             }
         } catch (SQLException | RuntimeException | Error failure) {
             if (!failing && !closed) {
@@ -128,8 +133,19 @@ final class Renewals implements MemberShard.Task {
             }
             return false;
         }
-        batch.done.complete(null);
+
         return true;
+    }
+
+    /** The row keeps its first future, so that no chain of futures grows while it stays locked. */
+    private synchronized void repeat(RowAddress row, CompletableFuture<Boolean> done) {
+        Batch batch = waiting.computeIfAbsent(row.table().name(), table -> new Batch());
+        CompletableFuture<Boolean> later = batch.rows.put(row, done);
+        if (later == null) {
+            batch.bytes += ROW_OVERHEAD_BYTES + row.key().estimatedBytes();
+        } else {
+            var unused = done.thenAccept(later::complete);
+        }
     }
 
     /** Sends what is waiting once more. */
