@@ -158,6 +158,28 @@ class DropInApplicationTest {
         assertThatThrownBy(() -> clientSettings(ownFile)).hasMessageContaining("set throughline.mode to member");
     }
 
+    @Test
+    void contexts_share_a_client_that_has_a_name() throws IOException {
+        try (ConfigurableApplicationContext member = run(WithConfigBean.class, MEMBER)) {
+            int port = member.getBean(HazelcastInstance.class)
+                    .getCluster()
+                    .getLocalMember()
+                    .getAddress()
+                    .getPort();
+            Path file = Files.writeString(resources.resolve("named.yml"), """
+                    hazelcast-client:
+                      cluster-name: shop
+                      instance-name: shared
+                      network: {cluster-members: ["127.0.0.1:%d"], auto-detection: {enabled: false}}
+                    """.formatted(port));
+            String settings = "--spring.hazelcast.config=" + file.toUri();
+            try (ConfigurableApplicationContext first = run(WithFile.class, settings);
+                    ConfigurableApplicationContext second = run(WithFile.class, settings)) {
+                assertThat(second.getBean(HazelcastInstance.class)).isSameAs(first.getBean(HazelcastInstance.class));
+            }
+        }
+    }
+
     private ClientConfig clientSettings(Path file) {
         try (var context = new GenericApplicationContext()) {
             context.getEnvironment()

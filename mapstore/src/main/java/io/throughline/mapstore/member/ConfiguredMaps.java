@@ -24,6 +24,7 @@ import io.throughline.mapstore.writer.GridMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,7 @@ final class ConfiguredMaps {
     private final MapAgreement agreement;
     private final Set<String> entriesOfStart;
     private volatile Set<Member> compared = Set.of();
+    private volatile Set<String> indexed = Set.of();
 
     ConfiguredMaps(MemberInternals member, GridConfig grid) {
         this.member = member;
@@ -81,8 +83,7 @@ final class ConfiguredMaps {
     }
 
     private boolean holdsPlainObjects(String map) {
-        return grid.map(map).filter(GridMapConfig::isPlain).isPresent()
-                && settings.given(map).getInMemoryFormat() == InMemoryFormat.OBJECT;
+        return late.isPlain(map) && settings.given(map).getInMemoryFormat() == InMemoryFormat.OBJECT;
     }
 
     void start(List<ShardPool> shards) {
@@ -90,6 +91,7 @@ final class ConfiguredMaps {
         MapReport.table(settings.ofStart(), grid).forEach(line -> log.info("{}", line));
         if (hasPlainMaps()) {
             member.repeat(this::compareLifetimes, Duration.ofSeconds(1));
+            member.repeat(this::reportAddedIndexes, Duration.ofSeconds(1));
         }
         grid.tables().stream()
                 .filter(MapPatterns::yields)
@@ -112,6 +114,18 @@ final class ConfiguredMaps {
             }
         }
         compared = members;
+    }
+
+    private void reportAddedIndexes() {
+        Set<String> reported = indexed;
+        indexed = settings.createdMaps().stream()
+                .filter(settings::isIndexedByCall)
+                .collect(Collectors.toSet());
+        indexed.stream()
+                .filter(map -> !reported.contains(map) && late.isPlain(map))
+                .forEach(map -> log.warn(
+                        "An index was added to map {}, but its queries scan the table and do not use it (docs/guides/whole-maps.md)",
+                        map));
     }
 
     private void report(String map) {

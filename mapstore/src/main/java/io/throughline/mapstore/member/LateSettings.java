@@ -61,7 +61,7 @@ final class LateSettings {
         opened.remove(map);
     }
 
-    private boolean isPlain(String map) {
+    boolean isPlain(String map) {
         return grid.map(map).filter(GridMapConfig::isPlain).isPresent();
     }
 

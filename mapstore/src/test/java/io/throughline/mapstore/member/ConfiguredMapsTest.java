@@ -313,6 +313,22 @@ class ConfiguredMapsTest {
         assertThat(sum("1", objects.getName())).isZero();
     }
 
+    @Test
+    void only_a_map_of_objects_finds_an_equal_value_with_other_bytes() {
+        Stream.of("objects@equal", "bytes").forEach(map -> client.getMap(map).set("k", new ArrayList<>(List.of("a"))));
+
+        assertThat(client.getMap("objects@equal").containsValue(List.of("a"))).isTrue();
+        assertThat(client.getMap("objects@equal").containsValue(List.of("b"))).isFalse();
+        assertThat(client.getMap("bytes").containsValue(List.of("a"))).isFalse();
+    }
+
+    @Test
+    void the_log_says_that_an_added_index_is_not_used() {
+        client.getMap("indexed-by-call").addIndex(IndexType.HASH, "this");
+
+        awaitLine("An index was added to map indexed-by-call");
+    }
+
     private record Append(String text) implements EntryProcessor<String, List<String>, Boolean> {
         @Override
         public Boolean process(Map.Entry<String, List<String>> entry) {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.IterationType;
 import com.hazelcast.internal.util.SetUtil;
@@ -57,10 +58,18 @@ record StoredQueries(StoredRows rows, AnswerBudget budget, QueryResultSizeLimite
         return Query.of(query).predicate(own).iterationType(IterationType.ENTRY).build();
     }
 
+    /** As in Hazelcast, a plain map of objects compares with {@code equals}, and other maps compare bytes. */
     boolean containsValue(Data value) {
+        InMemoryFormat format = rows.context()
+                .getMapContainer(rows.table().map())
+                .getMapConfig()
+                .getInMemoryFormat();
+        Object object = rows.table().config().isPlain() && format == InMemoryFormat.OBJECT
+                ? rows.context().toObject(value)
+                : null;
         AtomicBoolean found = new AtomicBoolean();
         rows.scan(Search.ofAll(true), () -> entry -> {
-            if (value.equals(entry.getValueData())) {
+            if (object == null ? value.equals(entry.getValueData()) : object.equals(entry.getValue())) {
                 found.set(true);
             }
             return !found.get();

@@ -62,6 +62,14 @@ public final class MapConfigs {
         return Set.copyOf(maps.getMapContainers().keySet());
     }
 
+    /** Tells whether a map has got an index from {@code IMap.addIndex}, and has none in its settings. */
+    public boolean isIndexedByCall(String map) {
+        MapContainer created = maps.getExistingMapContainer(map);
+        return created != null
+                && !created.getIndexDefinitions().isEmpty()
+                && created.getMapConfig().getIndexConfigs().isEmpty();
+    }
+
     public boolean hasListeners(String map) {
         return engine.getEventService().hasEventRegistration(MapService.SERVICE_NAME, map);
     }
