@@ -26,6 +26,7 @@ import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
+import io.throughline.mapstore.hazelcast.shared.MemoryScans;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
@@ -137,12 +138,7 @@ final class GridOperations extends MapOperationProviders {
                     && StackWalker.getInstance()
                             .walk(frames -> frames.anyMatch(
                                     frame -> frame.getClassName().startsWith("com.hazelcast.jet.impl.connector.")))) {
-                throw new RefusedException(
-                        ErrorCode.WHOLE_MAP_REFUSED,
-                        "Jet and Hazelcast's SQL cannot scan the stored map " + map
-                                + ", because they would find only the entries in"
-                                + " memory. Use the map's own queries or iterator, or list it under excluded-maps in throughline.yaml",
-                        null);
+                MemoryScans.refuseIfPlain(service.getMapContainer(map));
             }
         }
 

@@ -74,8 +74,8 @@ public final class ApplicationSettings {
         }
         if (hazelcast.getJetConfig().isEnabled() && Config.class.getResource(SQL_ENGINE) != null) {
             warnings.add(
-                    "Hazelcast's SQL engine is on, and can read a stored map only by key. A scan is refused, and a statement that uses an index"
-                            + " finds only the entries in memory. List the maps that you query by SQL under excluded-maps.");
+                    "Hazelcast's SQL engine is on, and can read a stored map only by key. Other statements are refused."
+                            + " List the maps that you query by SQL under excluded-maps.");
         }
         return warnings;
     }

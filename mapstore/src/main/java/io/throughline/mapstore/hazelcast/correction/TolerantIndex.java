@@ -8,6 +8,8 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.util.HashUtil;
 import com.hazelcast.map.impl.JsonMetadataInitializer;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.MapFetchIndexOperation;
 import com.hazelcast.query.impl.CachedQueryEntry;
 import com.hazelcast.query.impl.IndexCopyBehavior;
 import com.hazelcast.query.impl.IndexImpl;
@@ -15,6 +17,7 @@ import com.hazelcast.query.impl.Metadata;
 import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.query.impl.getters.Extractors;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.MemoryScans;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +45,9 @@ final class TolerantIndex extends IndexImpl {
 
     private static final Logger log = LoggerFactory.getLogger(TolerantIndex.class);
 
+    private static final StackWalker CALLERS = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    private final Node member;
     private final String map;
     private final int partitions;
 
@@ -65,6 +71,7 @@ final class TolerantIndex extends IndexImpl {
             int partitions,
             String map) {
         super(node, config, serialization, extractors, copyBehavior, stats, partitions, map);
+        this.member = node;
         this.map = map;
         this.partitions = partitions;
         this.uniqueKey = config.getType() == IndexType.BITMAP
@@ -215,5 +222,15 @@ final class TolerantIndex extends IndexImpl {
         } catch (RuntimeException | LinkageError noClass) {
             return Serialization.fromHazelcast(key);
         }
+    }
+
+    /** Every index scan of Hazelcast's SQL asks for this first, and the other methods that all of them call are final (5.7.0). */
+    @Override
+    public IndexConfig getConfig() {
+        if (CALLERS.getCallerClass() == MapFetchIndexOperation.class) {
+            MapService service = member.getNodeEngine().getService(MapService.SERVICE_NAME);
+            MemoryScans.refuseIfPlain(service.getMapServiceContext().getMapContainer(map));
+        }
+        return super.getConfig();
     }
 }
