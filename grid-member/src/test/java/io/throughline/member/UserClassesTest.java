@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.CompactSerializationConfig;
+import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
@@ -201,7 +202,7 @@ class UserClassesTest {
 
     @Test
     void the_members_libraries_win_over_those_in_a_fat_jar() throws Exception {
-        ClassLoader loader = MemberJars.load(jars).orElseThrow();
+        ClassLoader loader = MemberJars.load(jars, new SerializationConfig()).orElseThrow();
 
         assertThat(loader.loadClass("com.fasterxml.jackson.databind.ObjectMapper"))
                 .isSameAs(ObjectMapper.class);

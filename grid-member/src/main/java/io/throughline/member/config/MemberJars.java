@@ -1,5 +1,6 @@
 package io.throughline.member.config;
 
+import com.hazelcast.config.SerializationConfig;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public final class MemberJars {
      *
      * @throws MemberStartException if the folder or a jar is unreadable, damaged, or writable by every user
      */
-    public static Optional<ClassLoader> load(Path folder) {
+    public static Optional<ClassLoader> load(Path folder, SerializationConfig settings) {
         if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();
         }
@@ -62,7 +63,7 @@ public final class MemberJars {
                     log.warn("{} is ignored, because only files named *.jar directly in {} are loaded", file, folder);
                 }
             }
-            return jars.isEmpty() ? Optional.empty() : Optional.of(new MemberJarsLoader(jars));
+            return jars.isEmpty() ? Optional.empty() : Optional.of(new MemberJarsLoader(jars, settings));
         } catch (IOException e) {
             throw refusal(folder + " can't be read (" + e + "). Let the member's user read the folder and its jars");
         }

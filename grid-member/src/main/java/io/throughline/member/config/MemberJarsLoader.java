@@ -1,5 +1,6 @@
 package io.throughline.member.config;
 
+import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.Hazelcast;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,8 +35,11 @@ final class MemberJarsLoader extends URLClassLoader {
         registerAsParallelCapable();
     }
 
-    MemberJarsLoader(List<URL> jars) {
+    private final ReplacedHooks replaced;
+
+    MemberJarsLoader(List<URL> jars, SerializationConfig settings) {
         super("member-jars", jars.toArray(URL[]::new), MemberJarsLoader.class.getClassLoader());
+        this.replaced = new ReplacedHooks(settings, this);
         // A search in vain opens every jar now, so that one which is later removed or renamed stays readable.
         findResource("META-INF/no-such-resource");
     }
@@ -62,9 +67,11 @@ final class MemberJarsLoader extends URLClassLoader {
         if (!name.startsWith("META-INF/services/")) {
             return super.findResources(name);
         }
+        String service = name.substring(name.lastIndexOf('/') + 1);
+        Predicate<String> hidden = hook -> hides(hook) || replaced.include(service, hook);
         List<URL> files = new ArrayList<>();
         for (URL file : Collections.list(super.findResources(name))) {
-            files.add(new URL(null, file.toExternalForm(), new VisibleServices(file)));
+            files.add(new URL(null, file.toExternalForm(), new VisibleServices(file, hidden)));
         }
         return Collections.enumeration(files);
     }
@@ -73,9 +80,11 @@ final class MemberJarsLoader extends URLClassLoader {
     private static final class VisibleServices extends URLStreamHandler {
 
         private final URL file;
+        private final Predicate<String> hidden;
 
-        VisibleServices(URL file) {
+        VisibleServices(URL file, Predicate<String> hidden) {
             this.file = file;
+            this.hidden = hidden;
         }
 
         @Override
@@ -95,7 +104,8 @@ final class MemberJarsLoader extends URLClassLoader {
             try (InputStream content = file.openStream()) {
                 return new String(content.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
-                        .filter(line -> !hides(line.strip()))
+                        .filter(line ->
+                                !hidden.test(line.replaceFirst("#.*", "").strip()))
                         .collect(Collectors.joining("\n"));
             }
         }

@@ -73,7 +73,8 @@ public final class Doctor {
         try {
             GridConfig grid = new GridConfigReader().read(throughlineYaml);
             Config hazelcast = HazelcastYaml.load(settings);
-            MemberJars.load(settings.memberJars()).ifPresent(hazelcast::setClassLoader);
+            MemberJars.load(settings.memberJars(), hazelcast.getSerializationConfig())
+                    .ifPresent(hazelcast::setClassLoader);
             return Inspection.obstaclesToStart(hazelcast, grid);
         } catch (GridConfigException | MemberStartException | InvalidConfigurationException unusable) {
             return List.of(String.valueOf(unusable.getMessage()));

@@ -58,7 +58,7 @@ public final class GridMember {
      */
     public static GridMember start(MemberSettings settings) {
         Config config = HazelcastYaml.load(settings);
-        MemberJars.load(settings.memberJars()).ifPresent(config::setClassLoader);
+        MemberJars.load(settings.memberJars(), config.getSerializationConfig()).ifPresent(config::setClassLoader);
         Departure.prepare(config);
         ListenAddress.check(settings, config.getNetworkConfig());
         PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

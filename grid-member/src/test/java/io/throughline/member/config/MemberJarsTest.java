@@ -3,6 +3,8 @@ package io.throughline.member.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.config.SerializationConfig;
+import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,8 +41,9 @@ class MemberJarsTest {
         Files.writeString(folder.resolve("README"), "text");
         Files.writeString(folder.resolve("._shop.jar"), "what macOS leaves beside a file");
 
-        assertThat(MemberJars.load(folder)).isEmpty();
-        assertThat(MemberJars.load(config.resolve("absent"))).isEmpty();
+        assertThat(MemberJars.load(folder, new SerializationConfig())).isEmpty();
+        assertThat(MemberJars.load(config.resolve("absent"), new SerializationConfig()))
+                .isEmpty();
     }
 
     @Test
@@ -47,7 +51,8 @@ class MemberJarsTest {
         jar("b.jar", "which");
         jar("a 1.jar", "which");
 
-        try (InputStream which = MemberJars.load(folder).orElseThrow().getResourceAsStream("which")) {
+        try (InputStream which =
+                MemberJars.load(folder, new SerializationConfig()).orElseThrow().getResourceAsStream("which")) {
             assertThat(which).hasContent("a 1.jar");
         }
     }
@@ -55,7 +60,7 @@ class MemberJarsTest {
     @Test
     void a_jar_that_is_removed_after_the_start_is_still_searched() throws IOException {
         Path jar = jar("shop.jar", "which");
-        ClassLoader loader = MemberJars.load(folder).orElseThrow();
+        ClassLoader loader = MemberJars.load(folder, new SerializationConfig()).orElseThrow();
 
         Files.delete(jar);
 
@@ -113,7 +118,10 @@ class MemberJarsTest {
                 com.example.Hook
                 """);
 
-        URL file = MemberJars.load(folder).orElseThrow().getResources(services).nextElement();
+        URL file = MemberJars.load(folder, new SerializationConfig())
+                .orElseThrow()
+                .getResources(services)
+                .nextElement();
 
         assertThat(file.toURI()).hasScheme("jar");
         try (InputStream lines = file.openStream()) {
@@ -121,8 +129,39 @@ class MemberJarsTest {
         }
     }
 
+    @Test
+    void a_factory_that_the_settings_name_replaces_its_hook() throws Exception {
+        Path source = Files.writeString(config.resolve("Hook.java"), """
+                import com.hazelcast.nio.serialization.*;
+                public class Hook implements com.hazelcast.internal.serialization.DataSerializerHook, DataSerializableFactory {
+                    public int getFactoryId() { return 7; }
+                    public DataSerializableFactory createFactory() { return this; }
+                    public IdentifiedDataSerializable create(int type) { return null; }
+                }
+                """);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
+                .isZero();
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve("hook.jar")))) {
+            jar.putNextEntry(new JarEntry("Hook.class"));
+            Files.copy(config.resolve("Hook.class"), jar);
+        }
+        jar("services.jar", "META-INF/services/com.hazelcast.DataSerializerHook", "Hook # ours");
+        SerializationConfig same = new SerializationConfig().addDataSerializableFactoryClass(7, "Hook");
+        SerializationConfig other = new SerializationConfig().addDataSerializableFactoryClass(8, "Hook");
+        var service = new DefaultSerializationServiceBuilder().setConfig(same);
+
+        service.setClassLoader(MemberJars.load(folder, same).orElseThrow()).build();
+
+        assertThatThrownBy(() -> new DefaultSerializationServiceBuilder()
+                        .setConfig(same)
+                        .setClassLoader(MemberJars.load(folder, other).orElseThrow())
+                        .build())
+                .as("a factory with another id leaves the hook in place")
+                .hasMessageContaining("[7] is already registered");
+    }
+
     private void assertRefused(String text) {
-        assertThatThrownBy(() -> MemberJars.load(folder))
+        assertThatThrownBy(() -> MemberJars.load(folder, new SerializationConfig()))
                 .hasMessageContaining(text)
                 .isInstanceOfSatisfying(
                         MemberStartException.class,
