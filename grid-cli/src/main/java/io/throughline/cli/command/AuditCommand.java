@@ -103,7 +103,7 @@ final class AuditCommand implements Callable<Integer> {
             ShardWarnings.ofUndeclaredTables(running.config()).ifPresent(Screen.of(spec.commandLine())::sayRaw);
         }
         Path hazelcastYaml = running.source().configFolder().resolve("hazelcast.yaml");
-        Config hazelcast = asMembersHaveIt(hazelcastYaml, running.config());
+        Config hazelcast = new YamlConfigBuilder(hazelcastYaml.toString()).build();
         Duration patience = Duration.ofSeconds(Math.max(0, wait));
         Map<String, AuditResult> results = new LinkedHashMap<>();
         HazelcastInstance client = running.connectToMemory();
@@ -121,7 +121,7 @@ final class AuditCommand implements Callable<Integer> {
                     results.put(map.name(), new AuditResult(0, 0, 0, 0, List.of(), List.of(), reason, Duration.ZERO));
                     continue;
                 }
-                Duration timeToLive = timeToLive(hazelcast, map, hazelcastYaml);
+                Duration timeToLive = Inspection.timeInMemory(hazelcast, running.config(), map);
                 Audit.Options options = new Audit.Options(wanted, timeToLive, patience, values, repair);
                 results.put(
                         map.name(),
@@ -150,24 +150,6 @@ final class AuditCommand implements Callable<Integer> {
                 .map(DistributedObject::getName)
                 .toList();
         return ExistingMaps.find(config, patience).and(inMemory, config);
-    }
-
-    /** A member configures the maps that only throughline.yaml declares, and so does this. */
-    private static Config asMembersHaveIt(Path hazelcastYaml, GridConfig grid) throws IOException {
-        Config hazelcast = new YamlConfigBuilder(hazelcastYaml.toString()).build();
-        Inspection.ofSettings(hazelcast, grid, hazelcastYaml.toString());
-        return hazelcast;
-    }
-
-    private static Duration timeToLive(Config hazelcast, GridMapConfig map, Path hazelcastYaml) {
-        int seconds = map.secondsInMemory(hazelcast.findMapConfig(map.name()).getTimeToLiveSeconds());
-        if (seconds == 0) {
-            throw new CommandFailed(
-                    ExitCode.FAILED,
-                    "The entries of " + map.name() + " live for ever (time-to-live-seconds 0 in " + hazelcastYaml
-                            + "), so that no difference is known to pass. Members want 5.");
-        }
-        return Duration.ofSeconds(seconds);
     }
 
     private static ExitCode exitCode(AuditResult result) {

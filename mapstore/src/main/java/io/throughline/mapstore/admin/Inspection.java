@@ -106,4 +106,9 @@ public final class Inspection {
         obstacles.addAll(ServerCheck.obstaclesToStart(grid));
         return obstacles;
     }
+
+    /** Returns how long members with these settings hold an entry of a stored map. */
+    public static Duration timeInMemory(Config hazelcast, GridConfig grid, GridMapConfig map) {
+        return HazelcastSettings.timeInMemory(hazelcast, grid, map);
+    }
 }

@@ -198,4 +198,10 @@ public final class HazelcastSettings {
                 .max()
                 .orElse(0));
     }
+
+    /** Returns how long members with these settings hold an entry of a stored map. */
+    public static Duration timeInMemory(Config hazelcast, GridConfig grid, GridMapConfig map) {
+        MapConfig settings = MapAdditions.addTo(new MapConfig(GivenSettings.of(hazelcast, map.name(), map)), map, grid);
+        return Duration.ofSeconds(map.secondsInMemory(settings.getTimeToLiveSeconds()));
+    }
 }
