@@ -56,7 +56,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(Grids.OWN)
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("soak")
 class AnyFormatTest {
 
     private static final String SETTINGS = """

@@ -42,7 +42,7 @@ import org.postgresql.PGConnection;
 
 /** Import into a running grid and export out of it. */
 @ExtendWith(Grids.class)
-@Tag("slow")
+@Tag("soak")
 class TransferTest {
 
     private final SharedGrid grid;
@@ -258,7 +258,6 @@ class TransferTest {
     }
 
     @Test
-    @Tag("faults")
     void large_values_go_in_and_out_with_a_small_heap_and_across_lost_connections() throws Exception {
         String value = "0123456789".repeat(100_000);
         List<String> keys = IntStream.range(0, 150).mapToObj(i -> "large-" + i).toList();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Entries could stay for an hour while SQL changes their rows. The seed cuts the feed of the user's table for longer than the bound. */
-@Tag("faults")
+@Tag("soak")
 final class KeepForTortureTest {
 
     @Test

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One client loses all its invalidations for 15 s, so only the time to live keeps its Near Cache within the bound. */
-@Tag("faults")
+@Tag("soak")
 final class NearCacheTortureTest {
 
     @Test

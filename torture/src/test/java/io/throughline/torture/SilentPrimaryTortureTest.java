@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The fault {@code silence-primary} once, with a seed that keeps it near its shortest time. */
-@Tag("faults")
+@Tag("soak")
 final class SilentPrimaryTortureTest {
 
     @Test

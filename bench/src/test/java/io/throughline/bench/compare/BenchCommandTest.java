@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("soak")
 final class BenchCommandTest {
 
     private final StringWriter out = new StringWriter();
@@ -76,7 +76,6 @@ final class BenchCommandTest {
     }
 
     @Test
-    @Tag("soak")
     void text_objects_tables_a_near_cache_and_jdbc_take_turns_on_the_same_members() {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 
@@ -114,7 +113,6 @@ final class BenchCommandTest {
     }
 
     @Test
-    @Tag("soak")
     void a_map_with_keep_for_answers_more_zipf_reads_from_memory_than_the_plain_map() throws IOException {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows docs/operations/backup.md with the page's own commands, while an application keeps writing. */
-@Tag("faults")
+@Tag("soak")
 class BackupPageTest {
 
     private static final DateTimeFormatter TARGET =

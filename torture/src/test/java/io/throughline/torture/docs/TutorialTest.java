@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  * Follows docs/start/tutorial.md, and compares what its commands print with what the page shows. Before the tutorial cleans up, the examples of
  * docs/guides/resilient-map.md and docs/guides/sql.md run on its grid.
  */
-@Tag("faults")
+@Tag("soak")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class TutorialTest {
