@@ -359,7 +359,7 @@ class MovingInTest {
                 "INSERT INTO texts.entries (map, key, partition, value, written_at) VALUES ('text-file', 'sql', 30000, 'v', now()) RETURNING key");
 
         for (String format : List.of("ndjson", "csv", "spreadsheet")) {
-            String file = " " + grid.newFile("plain." + format) + " --format " + format;
+            String file = " " + grid.newFile("plain-times." + format) + " --format " + format;
             run(ExitCode.DONE, "export text-file" + file);
             assertThat(run(ExitCode.DONE, "import text-" + format + file).err()).doesNotContain("not imported");
             assertThat(hours("text-" + format))
