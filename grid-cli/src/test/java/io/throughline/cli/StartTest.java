@@ -51,7 +51,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @ResourceLock(Grids.OWN)
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("soak")
 class StartTest {
 
     private static final int FREE = 28_911;

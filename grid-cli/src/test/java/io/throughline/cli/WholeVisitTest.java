@@ -48,7 +48,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(Grids.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(Grids.OWN)
-@Tag("slow")
+@Tag("soak")
 class WholeVisitTest {
 
     private static final String ROLES = "SELECT string_agg(rolname, ',' ORDER BY rolname) FROM pg_roles";

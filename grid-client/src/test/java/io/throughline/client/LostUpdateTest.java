@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * key, or in the middle of a batch in the database.
  */
 @ExtendWith(SharedGrid.Once.class)
-@Tag("slow")
+@Tag("soak")
 class LostUpdateTest {
 
     private static final int INTERLEAVINGS = Integer.getInteger("throughline.interleavings", 1_000);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever was killed, at whatever moment: the next start has everything. All tests use one folder by turns. */
-@Tag("faults")
+@Tag("soak")
 class CrashTest {
 
     private static final TestFolder FOLDER = new TestFolder();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(SharedGrid.class)
-@Tag("slow")
+@Tag("soak")
 final class LoadCommandTest {
 
     private static final String SHARD = "shard-1";
