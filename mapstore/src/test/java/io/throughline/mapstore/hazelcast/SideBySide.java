@@ -8,15 +8,19 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.ThreadMXBean;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.writer.GridMembers;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -32,13 +36,31 @@ import java.util.stream.Stream;
 final class SideBySide {
 
     private static final int ROUNDS = Integer.getInteger("rounds", 10);
-    private static final int WARM_UP_ROUNDS = Math.min(3, ROUNDS);
-    private static final long TURN_MILLIS = 1_500;
+    private static final long TURN_MILLIS = Long.getLong("turnMillis", 1_000);
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(Long.getLong("warmUpSeconds", 20));
+    private static final double WARM_BELOW_PERCENT = 5;
 
     /** @param entries that each call reads or writes */
     record Workload(int callers, int entries, Function<IMap<String, String>, CompletionStage<?>> call) {}
 
-    record Turn(double perSecond, double cpuMicros, double p50Millis, double p99Millis) {}
+    /** CPU time and allocated bytes are for one entry, and include the client's. */
+    record Turn(double perSecond, double cpuMicros, double allocatedBytes, double p50Millis, double p99Millis) {}
+
+    /** The JVM reports the compilers' elapsed time, so their share is overstated on a busy machine. */
+    private record Clocks(long compilingMillis, long cpuNanos) {
+
+        static Clocks now() {
+            return new Clocks(
+                    ManagementFactory.getCompilationMXBean().getTotalCompilationTime(),
+                    ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                            .getProcessCpuTime());
+        }
+
+        double percentCompilingSince() {
+            Clocks now = now();
+            return 100 * (now.compilingMillis - compilingMillis) * 1e6 / (now.cpuNanos - cpuNanos);
+        }
+    }
 
     private SideBySide() {}
 
@@ -46,18 +68,43 @@ final class SideBySide {
     static void compare(String name, Callable<Turn> on, Callable<Turn> off) throws Exception {
         List<Turn> with = new ArrayList<>();
         List<Turn> without = new ArrayList<>();
-        for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
+        warmUp(name, on, off);
+        Clocks began = Clocks.now();
+        for (int round = 0; round < ROUNDS; round++) {
             for (boolean isOn : List.of(round % 2 == 0, round % 2 != 0)) {
-                Turn turn = (isOn ? on : off).call();
-                if (round >= WARM_UP_ROUNDS) {
-                    (isOn ? with : without).add(turn);
-                }
+                (isOn ? with : without).add((isOn ? on : off).call());
             }
         }
+        print(name, "compiling took %.1f %% of the measured rounds", began.percentCompilingSince());
         report(name, "per second", with, without, Turn::perSecond);
         report(name, "CPU, us", with, without, Turn::cpuMicros);
+        report(name, "bytes", with, without, Turn::allocatedBytes);
         report(name, "p50, ms", with, without, Turn::p50Millis);
         report(name, "p99, ms", with, without, Turn::p99Millis);
+    }
+
+    private static void warmUp(String name, Callable<Turn> on, Callable<Turn> off) throws Exception {
+        long began = System.nanoTime();
+        double compiling;
+        do {
+            Clocks round = Clocks.now();
+            on.call();
+            off.call();
+            compiling = round.percentCompilingSince();
+        } while (compiling >= WARM_BELOW_PERCENT && System.nanoTime() - began < LONGEST_WARM_UP.toNanos());
+        print(
+                name,
+                "%s after %.0f s, with compiling at %.1f %%",
+                compiling < WARM_BELOW_PERCENT ? "warm" : "NOT WARM (raise -DwarmUpSeconds)",
+                (System.nanoTime() - began) / 1e9,
+                compiling);
+    }
+
+    // The annotation that Error Prone asks for is not on the class path.
+    @SuppressWarnings("AnnotateFormatMethod")
+    private static void print(String name, String format, Object... figures) {
+        System.out.printf("%-42s %s%n", name, String.format(Locale.ROOT, format, figures));
+        System.out.flush();
     }
 
     private static void report(
@@ -66,10 +113,9 @@ final class SideBySide {
                 .mapToDouble(round -> figure.applyAsDouble(with.get(round)) / figure.applyAsDouble(without.get(round)))
                 .sorted()
                 .toArray();
-        System.out.printf(
-                Locale.ROOT,
-                "%-27s %-10s with %9.1f  without %9.1f  ratio %.2f, quartiles %.2f to %.2f, range %.2f to %.2f%n",
+        print(
                 name,
+                "%-10s with %9.1f  without %9.1f  ratio %.2f, quartiles %.2f to %.2f, range %.2f to %.2f",
                 what,
                 quantile(with.stream().mapToDouble(figure).sorted().toArray(), 0.5),
                 quantile(without.stream().mapToDouble(figure).sorted().toArray(), 0.5),
@@ -84,6 +130,22 @@ final class SideBySide {
         double position = share * (sorted.length - 1);
         double below = sorted[(int) position];
         return below + (position - (int) position) * (sorted[(int) Math.ceil(position)] - below);
+    }
+
+    private static Map<Long, Long> allocatedByThread() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long[] ids = threads.getAllThreadIds();
+        long[] bytes = threads.getThreadAllocatedBytes(ids);
+        Map<Long, Long> allocated = new HashMap<>();
+        IntStream.range(0, ids.length).forEach(index -> allocated.put(ids[index], bytes[index]));
+        return allocated;
+    }
+
+    /** Leaves out the threads that have ended meanwhile. */
+    private static long allocatedSince(Map<Long, Long> before) {
+        return allocatedByThread().entrySet().stream()
+                .mapToLong(thread -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
+                .sum();
     }
 
     /** A grid of three members, and a client of it. */
@@ -106,6 +168,7 @@ final class SideBySide {
             config.getNetworkConfig()
                     .addAddress(GridMembers.text(
                             grid.member(0).getCluster().getLocalMember().getAddress()));
+            config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
             this.client = HazelcastClient.newHazelcastClient(config);
         }
 
@@ -115,6 +178,13 @@ final class SideBySide {
 
         void dropCopies(String map) {
             new MemberMaps(MemberInternals.of(grid.member(0))).dropCopies(map);
+        }
+
+        /** Returns the map kv without the rows and entries that earlier workloads have left. */
+        IMap<String, String> emptyKv() {
+            List.of("shard-1", "shard-2").forEach(shard -> grid.database().execute(shard, "TRUNCATE kv.entries"));
+            dropCopies("kv");
+            return map("kv");
         }
 
         /** As {@code ./grid up} on two cores. The two grids share a range of ports, and must not keep asking each other to merge. */
@@ -127,10 +197,10 @@ final class SideBySide {
 
         /** @param migrates whether the turn lasts while a member gives its partitions away and gets them back */
         Turn takeTurn(String name, Workload workload, boolean migrates) throws InterruptedException {
-            OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
             IMap<String, String> map = map(name);
             latencies.clear();
-            long cpuBefore = system.getProcessCpuTime();
+            Map<Long, Long> allocatedBefore = allocatedByThread();
+            long cpuBefore = Clocks.now().cpuNanos();
             long began = System.nanoTime();
             calling = true;
             List<CompletableFuture<Void>> callers = Stream.generate(CompletableFuture<Void>::new)
@@ -147,14 +217,20 @@ final class SideBySide {
             calling = false;
             callers.forEach(CompletableFuture::join);
             double seconds = (System.nanoTime() - began) / 1e9;
-            double cpuMicros = (system.getProcessCpuTime() - cpuBefore) / 1e3;
+            double cpuMicros = (Clocks.now().cpuNanos() - cpuBefore) / 1e3;
+            long allocated = allocatedSince(allocatedBefore);
             assertThat(failures).isEmpty();
             double[] millis = latencies.stream()
                     .mapToDouble(nanos -> nanos / 1e6)
                     .sorted()
                     .toArray();
             double entries = (double) millis.length * workload.entries();
-            return new Turn(entries / seconds, cpuMicros / entries, quantile(millis, 0.5), quantile(millis, 0.99));
+            return new Turn(
+                    entries / seconds,
+                    cpuMicros / entries,
+                    allocated / entries,
+                    quantile(millis, 0.5),
+                    quantile(millis, 0.99));
         }
 
         private void callAgain(IMap<String, String> map, Workload workload, CompletableFuture<Void> ended) {
