@@ -79,6 +79,8 @@ shards:
 #   early-loads: true
 #   direct-hits: true
 #   shared-commits: true
+#   combined-writes: true
+#   combined-processors: true
 #   store-pool: true
 #   coalesced-writes: true
 #   inline-backup-acks: true

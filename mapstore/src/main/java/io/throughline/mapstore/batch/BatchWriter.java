@@ -55,6 +55,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     private final ShardMetrics metrics;
     private final CommitGuard guard;
     private final QuickGuard quickGuard;
+    private final SkipGuard skipGuard;
     private final Duration maxClockSkew;
     private final SideLanes<PendingWrite> side;
     private final BatchSpans spans;
@@ -71,6 +72,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             MigrationRetries migrationRetries,
             ShardMetrics metrics,
             CommitGuard guard,
+            SkipGuard skipGuard,
             Duration maxClockSkew,
             SideLanes<PendingWrite> side) {
         this.pool = pool;
@@ -78,6 +80,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         this.migrationRetries = migrationRetries;
         this.metrics = metrics;
         this.guard = guard;
+        this.skipGuard = skipGuard;
         this.quickGuard = new QuickGuard(guard);
         this.maxClockSkew = maxClockSkew;
         this.side = side;
@@ -177,9 +180,11 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         List<PendingWrite> rows = gathered;
         active.begin(connection);
         try {
+            skipGuard.check(connection.jdbc(), gathered);
+            rows = wanted(gathered);
             WriterStamp stamp = writer.authorize(connection.jdbc());
             // Looked at again: what became ours meanwhile has duties that were not yet done.
-            rows = mine(gathered).stream()
+            rows = mine(rows).stream()
                     .filter(row -> writer.mayWriteNow(row.partition()))
                     .filter(PendingWrite::beginSend)
                     .toList();

@@ -15,6 +15,7 @@ public final class PendingWrite extends Pending {
 
     private final RowWrite row;
     private volatile boolean migrationRetry;
+    private volatile boolean skipping;
     private volatile boolean metLockWithoutHolder;
     private volatile @Nullable Object expired;
     private volatile @Nullable String stored;
@@ -26,6 +27,15 @@ public final class PendingWrite extends Pending {
 
     public RowWrite row() {
         return row;
+    }
+
+    /** Says that this write stands for earlier ones of its row, which are not sent. To be called before it is submitted. */
+    public void skipsValues() {
+        skipping = true;
+    }
+
+    boolean isSkipping() {
+        return skipping;
     }
 
     /** A put that is sent again may find its own first copy expired. That is no entry's end, because the put has not returned yet. */

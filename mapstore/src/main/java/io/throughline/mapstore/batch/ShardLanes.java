@@ -33,6 +33,7 @@ public final class ShardLanes implements AutoCloseable {
     private final ShardMetrics metrics;
     private final LoadBudget budget;
     private final OpenWrites openWrites;
+    private final SkipGuard skipGuard;
     private final int loadsOfOneBatch;
     private final Lane<PendingWrite> writes;
     private final SideLanes<PendingWrite> writesAside;
@@ -63,12 +64,13 @@ public final class ShardLanes implements AutoCloseable {
         this.migrationRetries = migrationRetries;
         this.metrics = metrics;
         this.budget = budget;
+        this.skipGuard = new SkipGuard(pool.shard());
         this.openWrites = new OpenWrites(pool, metrics, write.timeout());
         this.loadsOfOneBatch = read.batchLimit();
         String name = "throughline-" + pool.shard();
         TimeLimits limits = new TimeLimits(socketTimeout);
-        Function<SideLanes<PendingWrite>, BatchWriter> writers =
-                side -> new BatchWriter(pool, shardWriter, migrationRetries, metrics, guard, maxClockSkew, side);
+        Function<SideLanes<PendingWrite>, BatchWriter> writers = side ->
+                new BatchWriter(pool, shardWriter, migrationRetries, metrics, guard, skipGuard, maxClockSkew, side);
         this.writesAside = new SideLanes<>(name + "-side-write", limits, write.batchLimit(), writers::apply);
         BatchWriter writer = writers.apply(writesAside);
         this.writes = new Lane<>(
@@ -106,6 +108,14 @@ public final class ShardLanes implements AutoCloseable {
 
     public OpenWrites openWrites() {
         return openWrites;
+    }
+
+    public SkipGuard skipGuard() {
+        return skipGuard;
+    }
+
+    public ShardMetrics metrics() {
+        return metrics;
     }
 
     public String shard() {

@@ -158,6 +158,16 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Lets the entries that a putAll or removeAll has for one partition share commits.",
             "Each of those entries waits for a commit of its own."),
+    COMBINED_WRITES(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Lets the queued puts of a partition share one commit.",
+            "Each put of a hot key waits for a commit of its own."),
+    COMBINED_PROCESSORS(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Lets the queued entry processors of a partition share one commit.",
+            "Each increment of a counter waits for a commit of its own."),
     STORE_POOL(
             Kind.SPEED_UP,
             LackedBy.NONE,

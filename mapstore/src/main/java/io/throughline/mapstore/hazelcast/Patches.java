@@ -65,6 +65,8 @@ public final class Patches implements AutoCloseable {
         Patch.ORDERED_LOAD_ALL,
         Patch.TRANSIENT_PUT_CHECK,
         Patch.DIRECT_HITS,
+        Patch.COMBINED_WRITES,
+        Patch.COMBINED_PROCESSORS,
         Patch.REFRESH_AHEAD,
         Patch.MAP_LOADING,
         Patch.ROW_EXPIRY,

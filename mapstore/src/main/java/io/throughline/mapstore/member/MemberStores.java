@@ -9,6 +9,7 @@ import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.feature.combining.Combining;
 import io.throughline.mapstore.feature.earlier.EarlierClients;
 import io.throughline.mapstore.feature.expiry.RowExpiry;
 import io.throughline.mapstore.feature.feed.ChangeFeeds;
@@ -99,6 +100,7 @@ public final class MemberStores implements AutoCloseable {
                 new RowExpiry(core),
                 new EarlierClients(core),
                 new Refreshing(member),
+                new Combining(core),
                 new StoredCalls(core),
                 new InterceptedMaps(core),
                 new MemberInventory(core, map -> MemoryOnlyMaps.reports(member, config, map)),

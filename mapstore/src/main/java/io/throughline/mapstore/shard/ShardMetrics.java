@@ -18,6 +18,7 @@ public final class ShardMetrics {
     private final DistributionSummary batchRows;
     private final Timer commits;
     private final DistributionSummary stackHeight;
+    private final Counter combined;
     private final DistributionSummary loadKeys;
     private final Counter standbyKeys;
     private final Counter standbyRefusals;
@@ -42,6 +43,10 @@ public final class ShardMetrics {
                 .register(meters);
         this.stackHeight = DistributionSummary.builder("throughline.stores.stacked")
                 .description("Stores that their lane began together, on its own thread")
+                .tags(tags)
+                .register(meters);
+        this.combined = Counter.builder("throughline.stores.combined")
+                .description("Queued writes that shared the store of an earlier write in their partition")
                 .tags(tags)
                 .register(meters);
         this.loadKeys = DistributionSummary.builder("throughline.load.keys")
@@ -92,6 +97,10 @@ public final class ShardMetrics {
 
     public void stacked(int stores) {
         stackHeight.record(stores);
+    }
+
+    public void combined(int writes) {
+        combined.increment(writes);
     }
 
     public void loaded(int keys) {

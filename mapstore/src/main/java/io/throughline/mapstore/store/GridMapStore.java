@@ -274,6 +274,15 @@ public final class GridMapStore
         return null;
     }
 
+    /**
+     * Checks a write as a store would, and returns it without sending it.
+     *
+     * @param value null for a delete
+     */
+    public PendingWrite check(Object key, @Nullable Object value) {
+        return pending(value == null ? Verb.REMOVE : Verb.PUT, key, value, map().partitionOf(key), Fingerprint.ANY);
+    }
+
     private PendingWrite pending(Verb verb, Object key, @Nullable Object given, Partition partition, long expected) {
         MapWiring map = map();
         TimedWrite timed = TimedWrite.of(given);

@@ -166,7 +166,7 @@ public final class MapWiring {
     }
 
     /** Evicts an entry after a store with an unknown outcome. */
-    void evict(Object key) {
+    public void evict(Object key) {
         int partition = partitionOf(key).getPartitionId();
         features.forEach(feature -> feature.outcomeUnknown(partition));
         evictions.evict(table().map(), key, partition);

@@ -71,6 +71,7 @@ class BatchWriterTest {
                 new MigrationRetries(ownership, LONG),
                 new ShardMetrics(meters, "shard-1"),
                 CommitGuard.STANDBYS,
+                new SkipGuard("shard-1"),
                 LONG,
                 side);
     }

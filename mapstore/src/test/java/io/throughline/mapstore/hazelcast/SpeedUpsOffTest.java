@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -162,11 +164,15 @@ class SpeedUpsOffTest {
 
     private static boolean isAtWork(Patch speedUp, EmbeddedGrid grid, IMap<String, String> kv) throws Exception {
         NodeEngineImpl engine = Partitions.engine(grid.member(0));
+        // The trigger of a HeldRow on the other shard rules combining out there.
+        String hot = grid.keyOn(grid.member(0), "shard-2");
         return switch (speedUp) {
             case STACKED_STORES -> stacksStores(grid, kv);
             case EARLY_LOADS -> loadsWithoutThreads(grid, kv);
             case DIRECT_HITS -> answersHitBeforeStore(grid, kv);
             case SHARED_COMMITS -> sharesCommits(grid, kv);
+            case COMBINED_WRITES -> combines(grid, () -> kv.setAsync(hot, "v"));
+            case COMBINED_PROCESSORS -> combines(grid, () -> kv.submitToKey(hot, entry -> entry.setValue("v")));
             case STORE_POOL ->
                 !(PrivateFields.get(
                                 StackingExecutor.class,
@@ -191,6 +197,15 @@ class SpeedUpsOffTest {
         IntStream.range(0, 20).forEach(number -> kv.set("stacked-" + number, "v"));
         return grid.meters().get("throughline.stores.stacked").summaries().stream()
                 .anyMatch(stacks -> stacks.count() > 0);
+    }
+
+    private static boolean combines(EmbeddedGrid grid, Supplier<CompletionStage<?>> call) {
+        double before = grid.combinedWrites();
+        Stream.generate(call)
+                .limit(50)
+                .toList()
+                .forEach(sent -> sent.toCompletableFuture().join());
+        return grid.combinedWrites() > before;
     }
 
     private static boolean loadsWithoutThreads(EmbeddedGrid grid, IMap<String, String> kv) {

@@ -48,8 +48,9 @@ final class Corrections {
 
     /** Returns the first step of an operation whose turn has come. */
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
-        Route route = RowDecides.around(
-                InterceptorRoute.after(GridRecordStore.of(state).route(routeOf(state), state), state), state);
+        GridRecordStore records = GridRecordStore.of(state);
+        Route corrected = records.route(routeOf(state), state);
+        Route route = RowDecides.around(InterceptorRoute.after(corrected, state), state);
         // The route is chosen first, because that makes a refused commit release its lock.
         Step<?> refusal = ServiceCheck.refusal(hazelcasts, state);
         if (refusal != null) {
@@ -57,9 +58,11 @@ final class Corrections {
         }
         Step<?> first = route == null ? hazelcasts : RoutedStep.of(hazelcasts, route);
         // An operation without steps of its own, such as evict, never reaches the store.
-        return hazelcasts == UtilSteps.DIRECT_RUN_STEP
-                ? first
-                : InputCheck.before(TypedPredicates.before(first, state), state);
+        if (hazelcasts == UtilSteps.DIRECT_RUN_STEP) {
+            return first;
+        }
+        Step<?> ordinary = InputCheck.before(TypedPredicates.before(first, state), state);
+        return records.shortcut().firstStep(state, ordinary, corrected == null ? step -> step : corrected);
     }
 
     private static @Nullable Route routeOf(State state) {

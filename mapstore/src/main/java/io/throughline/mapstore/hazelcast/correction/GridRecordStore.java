@@ -12,6 +12,7 @@ import com.hazelcast.map.impl.MapStoreWrapper;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.record.RecordFactory;
@@ -66,6 +67,14 @@ public class GridRecordStore extends DefaultRecordStore {
         void read(GridRecordStore store, Data key, Record<?> record, long now);
     }
 
+    /** May give an operation whose turn has come a quicker way to the same result. It must not throw. */
+    @FunctionalInterface
+    public interface Shortcut {
+
+        /** @param route the corrections that any of Hazelcast's steps must still follow */
+        Step<?> firstStep(State state, Step<?> ordinary, Route route);
+    }
+
     /** Hazelcast keeps whole seconds in an int, of which the largest stands for no end ({@code ExpirationTimeSetter}). */
     private static final long NO_END = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE);
 
@@ -77,6 +86,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private @Nullable OperationQueue queue;
     private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
+    private Shortcut shortcut = (state, ordinary, route) -> ordinary;
     private Runnable onOwnExpiry = () -> {};
     private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
@@ -156,6 +166,14 @@ public class GridRecordStore extends DefaultRecordStore {
     public void forEachAfterLoad(BiConsumer<Data, Record> consumer, boolean backup) {
         checkInService();
         super.forEachAfterLoad(consumer, backup);
+    }
+
+    public void setShortcut(Shortcut quicker) {
+        shortcut = quicker;
+    }
+
+    Shortcut shortcut() {
+        return shortcut;
     }
 
     public void addReadListener(ReadListener listener) {

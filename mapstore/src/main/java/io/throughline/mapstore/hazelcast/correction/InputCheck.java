@@ -120,6 +120,21 @@ public final class InputCheck {
         }
     }
 
+    /** Tells whether {@link #checkKey} lets a key of our own types pass, without counting a refusal. */
+    public static boolean accepts(Data key, MapOperation operation) {
+        if (StoreArguments.of(operation.getMapContainer()).store().takesSerializedKeys()) {
+            return true;
+        }
+        NodeEngine engine = operation.getNodeEngine();
+        try {
+            Data plain = engine.toData(engine.toObject(key));
+            return plain.equals(key)
+                    && engine.getPartitionService().getPartitionId(plain) == operation.getPartitionId();
+        } catch (RuntimeException unreadable) {
+            return false;
+        }
+    }
+
     /** Refuses a key whose row would not be the one that the operation's partition is responsible for. */
     static void checkKey(Data key, MapOperation operation) {
         MapContainer map = operation.getMapContainer();

@@ -1,0 +1,40 @@
+package io.throughline.mapstore.feature.combining;
+
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.store.Feature;
+import io.throughline.mapstore.store.MapFeature;
+import io.throughline.mapstore.store.MapWiring;
+import io.throughline.mapstore.store.MemberCore;
+import io.throughline.mapstore.table.Table.Trait;
+import java.util.EnumSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the maps whose queued writes may form a {@link Run}. Thread-safe. */
+public final class Combining implements Feature, MapFeature {
+
+    /** In such tables, a write does more than to replace the value of its row. */
+    private static final Set<Trait> EACH_WRITE_COUNTS =
+            EnumSet.of(Trait.COMPUTED_ROWS, Trait.ROW_ENDS, Trait.OTHER_WRITERS);
+
+    private final MemberCore core;
+    private @Nullable Runs runs;
+
+    public Combining(MemberCore core) {
+        this.core = core;
+    }
+
+    @Override
+    public @Nullable MapFeature forMap(MapWiring map) {
+        return EACH_WRITE_COUNTS.stream().anyMatch(map.table()::has) ? null : this;
+    }
+
+    /** Only a member with our record stores comes here, so no other loads the classes that need Hazelcast's internals. */
+    @Override
+    public synchronized void prepare(GridRecordStore records) {
+        if (runs == null) {
+            runs = new Runs(core);
+        }
+        records.setShortcut(runs);
+    }
+}

@@ -1,0 +1,195 @@
+package io.throughline.mapstore.feature.combining;
+
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.core.IndeterminateOperationStateException;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.operation.EntryOperation;
+import com.hazelcast.map.impl.operation.EntryOperator;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.ReadonlyKeyBasedMapOperation;
+import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
+import com.hazelcast.map.impl.operation.steps.GetOpSteps;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
+import com.hazelcast.map.impl.operation.steps.PutOpSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.spi.exception.RetryableException;
+import com.hazelcast.spi.impl.operationservice.Operation;
+import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
+import com.hazelcast.spi.impl.operationservice.impl.responses.CallTimeoutResponse;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreErrors;
+import io.throughline.mapstore.store.Refusals;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One operation of a {@link Run}. It is decided before the commit, and carried out in its turn after the commit. */
+final class QueuedCall {
+
+    private final MapOperation operation;
+    private final RunRow row;
+    private final Refusals refusals;
+    private final long beforeCommit;
+
+    private @Nullable Data input;
+
+    /** The call that has written the input. It is null if the input came from memory. */
+    private @Nullable QueuedCall source;
+
+    private @Nullable EntryOperator processed;
+    private boolean writes;
+    private @Nullable Data output;
+
+    /** What the processor has thrown, or why the value is refused. */
+    private @Nullable Throwable fault;
+
+    private boolean succeeded;
+
+    QueuedCall(MapOperation operation, RunRow row, Refusals refusals, long beforeCommit) {
+        this.operation = operation;
+        this.row = row;
+        this.refusals = refusals;
+        this.beforeCommit = beforeCommit;
+    }
+
+    static boolean isGet(MapOperation operation) {
+        return operation instanceof ReadonlyKeyBasedMapOperation && operation.getStartingStep() == GetOpSteps.READ;
+    }
+
+    /** The input is unknown if the set that should have provided it was refused. */
+    boolean canBeDecided() {
+        return row.isKnown() || operation instanceof SetOperation;
+    }
+
+    /** Takes the row's latest value as its input, and gives the row its output. Returns the bytes that it holds until its turn. */
+    long decide() {
+        input = row.value();
+        source = row.lastWriter();
+        State state = operation.createState();
+        try {
+            if (operation instanceof EntryOperation) {
+                process(state);
+            } else if (!isGet(operation)) {
+                write(state.getNewValue());
+            }
+        } catch (Throwable thrown) {
+            fault = thrown;
+        }
+        return sizeOf(output) + sizeOf(processed == null ? null : processed.getResult());
+    }
+
+    private static long sizeOf(@Nullable Data bytes) {
+        return bytes == null ? 0 : bytes.totalSize();
+    }
+
+    private void process(State state) {
+        state.setOldValue(input);
+        state.setEntryOperator(EntryOperator.operator(operation, state.getEntryProcessor()));
+        EntryOpSteps.PROCESS.runStep(state);
+        processed = state.getOperator();
+        if (processed.getEventType() != null) {
+            write(processed.getEventType() == EntryEventType.REMOVED ? null : processed.extractNewValue());
+        }
+    }
+
+    private void write(@Nullable Object value) {
+        row.change(this, value, StoreArguments.of(operation.getMapContainer()));
+        output = row.value();
+        writes = true;
+    }
+
+    /** Chooses how the call goes on, when the commit has ended and all calls before it are answered. */
+    Step<?> firstStep(Step<?> ordinary, Route route) {
+        boolean isProcessor = operation instanceof EntryOperation;
+        boolean inputIsStored = source == null || row.isWritten() || source.succeeded;
+        ThroughlineException failure = row.failure();
+        if (failure != null && (writes || (isProcessor && !inputIsStored))) {
+            return failing(() -> refusals.answer(failure));
+        }
+        if (isProcessor && !inputIsStored) {
+            return failing(() -> refusals.answer(inputNotStored()));
+        }
+        Throwable own = fault;
+        if (own != null) {
+            return failing(() -> own);
+        }
+        if (isProcessor) {
+            return resuming(EntryOpSteps.DO_POST_OPERATE_OPS, route);
+        }
+        return row.isWritten() ? resuming(writes ? PutOpSteps.STORE : GetOpSteps.RESPONSE, route) : ordinary;
+    }
+
+    private ThroughlineException inputNotStored() {
+        return row.operation()
+                .refused(
+                        ErrorCode.DATABASE_REFUSED,
+                        "its entry processor ran on the value of an earlier write, which has failed",
+                        "Run the processor again.",
+                        null);
+    }
+
+    private static Step<?> failing(Supplier<Throwable> error) {
+        return RoutedStep.step(state -> state.setThrowable(error.get()), null);
+    }
+
+    /** Goes on with Hazelcast's own steps, after those that read and decide. */
+    private Step<?> resuming(IMapOpStep next, Route route) {
+        return RoutedStep.of(
+                RoutedStep.step(this::restore, next),
+                step -> row.isWritten() && step.isStoreStep()
+                        ? RoutedStep.instead(step, state -> state.setNewValue(output))
+                        : route.inPlaceOf(step));
+    }
+
+    /** The time to live counts from before the commit, because a fallback may have changed the row since (docs/internals/writers.md). */
+    private void restore(State state) {
+        state.setNow(beforeCommit).setOldValue(input);
+        state.setEntryOperator(processed);
+    }
+
+    /** Must be called before the operation's first step, at which Hazelcast wraps the handler in the one that ends the turn. */
+    @SuppressWarnings("unchecked") // Hazelcast returns the raw type.
+    void guardAnswer() {
+        OperationResponseHandler<Operation> caller = operation.getOperationResponseHandler();
+        operation.setOperationResponseHandler((same, response) -> {
+            boolean failed = response instanceof Throwable || response instanceof CallTimeoutResponse;
+            succeeded = !failed;
+            caller.sendResponse(same, failed && writes ? truthAbout(response) : response);
+        });
+    }
+
+    /** Hazelcast can turn a call away in its turn, as if nothing had happened: after a migration, a split or the call's timeout. */
+    private Object truthAbout(Object error) {
+        if (row.failure() instanceof UnknownOutcomeException unknown) {
+            return error instanceof IndeterminateOperationStateException ? error : refusals.answer(unknown);
+        }
+        if (!row.isWritten()) {
+            return error;
+        }
+        if (isRepeated(error)) {
+            StoreErrors.of(operation).expectRepetition(operation.getPartitionId());
+            return error;
+        }
+        row.evict();
+        return refusals.answer(row.operation()
+                .unknown(
+                        ErrorCode.PARTITION_MOVED,
+                        "its row was written, but the member could not finish the call ("
+                                + error.getClass().getSimpleName() + ")",
+                        "Read the key to see what became of it.",
+                        null));
+    }
+
+    /** Hazelcast may repeat a put at the new owner, like any put whose partition moves after its store. A processor would apply twice. */
+    private boolean isRepeated(Object error) {
+        return processed == null
+                && (error instanceof RetryableException || error instanceof HazelcastInstanceNotActiveException);
+    }
+}

@@ -1,0 +1,141 @@
+package io.throughline.mapstore.feature.combining;
+
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.record.Record;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.InputCheck;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.store.GridMapStore;
+import io.throughline.mapstore.store.MemberCore;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+/**
+ * An unbroken sequence of puts, entry processors and gets at the head of a partition's queue, which share one commit. Hazelcast would
+ * commit them one after the other, so a hot key would take one write for each round trip to the standbys.
+ *
+ * <ol>
+ *   <li>The partition thread {@linkplain #decide decides} what each call reads and writes, in order. Memory does not change.
+ *   <li>A thread of the store pool {@linkplain #commit commits} the last value of each key.
+ *   <li>Each call takes its turn as usual, with its own change of memory, event, backups and answer, but without a store.
+ * </ol>
+ *
+ * <p><b>Invariant.</b> All calls of a run have arrived before its commit, and none shows anything until after it. So they take effect at the
+ * commit, in the order of the queue, and nobody can tell that a value was skipped. The database could tell, which {@code SkipGuard} rules
+ * out. No call that the commit covers may load, because the row is already ahead of it.
+ *
+ * <p>One thread uses a run at a time.
+ */
+final class Run {
+
+    private static final int MOST_KEYS = 32;
+
+    /** A run holds its values and results beside the requests. Large values gain little from a shared commit. */
+    private static final long MOST_BYTES = 256 << 10;
+
+    /** Slow processors must not keep the partition thread from other partitions. */
+    private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final int CALLS_BETWEEN_CLOCK_READS = 8;
+
+    private final MemberCore core;
+    private final GridRecordStore records;
+    private final GridMapStore store;
+    private final ShardLanes lanes;
+    private final long now;
+    private final Map<Data, RunRow> rows = new LinkedHashMap<>();
+
+    Run(MemberCore core, GridRecordStore records, long now) {
+        this.core = core;
+        this.records = records;
+        this.store = (GridMapStore) StoreArguments.of(records.getMapContainer()).store();
+        this.lanes = core.lanes().of(records.getName(), records.getPartitionId());
+        this.now = now;
+    }
+
+    /** An interceptor must see each value before it is stored, and a processor could change an object in memory before the commit. */
+    boolean isAllowed() {
+        return !records.hasInterceptors()
+                && records.getInMemoryFormat() == InMemoryFormat.BINARY
+                && lanes.skipGuard().isLikelyToAllow(store.map().table());
+    }
+
+    /** Tells whether the next operation can be decided without a load, and notes the value that it needs from memory. */
+    boolean admits(MapOperation operation) {
+        State call = operation.createState();
+        if (operation.getRecordStore() != records || !isOrdinary(call)) {
+            return false;
+        }
+        Data key = call.getKey();
+        if (rows.containsKey(key)) {
+            return true;
+        }
+        Record<?> record = records.getRecordOrNull(key, false);
+        if (rows.size() == MOST_KEYS
+                || (record == null && !(operation instanceof SetOperation))
+                || !InputCheck.accepts(key, operation)) {
+            return false;
+        }
+        rows.put(key, new RunRow(store, key, record == null ? null : (Data) record.getValue()));
+        return true;
+    }
+
+    /** An attempt is not ordinary, because its row has to judge its deadline and remember its id. */
+    private boolean isOrdinary(State call) {
+        if (call.getNewValue() instanceof Data value
+                && (value.getType() == AttemptEnvelope.TYPE_ID || value.totalSize() > MOST_BYTES / 2)) {
+            return false;
+        }
+        return !call.isEntryProcessorOffloadable()
+                && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call)
+                && !core.member().engine().getOperationService().isCallTimedOut(call.getOperation());
+    }
+
+    QueuedCall callOf(MapOperation admitted) {
+        RunRow row = Objects.requireNonNull(rows.get(admitted.createState().getKey()));
+        return new QueuedCall(admitted, row, core.refusals(), now);
+    }
+
+    /** Decides the head, and as many of the admitted operations behind it as the limits allow. */
+    void decide(QueuedCall head, List<MapOperation> behind, BiConsumer<MapOperation, QueuedCall> followers) {
+        long deadline = System.nanoTime() + LONGEST_NANOS;
+        long bytes = head.decide();
+        int calls = 1;
+        for (MapOperation operation : behind) {
+            QueuedCall call = callOf(operation);
+            boolean late = calls++ % CALLS_BETWEEN_CLOCK_READS == 0 && System.nanoTime() - deadline > 0;
+            if (late || bytes > MOST_BYTES || !call.canBeDecided()) {
+                return;
+            }
+            bytes += call.decide();
+            followers.accept(operation, call);
+        }
+    }
+
+    /** Returns when each row has an outcome. */
+    void commit() {
+        List<RunRow> changed =
+                rows.values().stream().filter(row -> row.writes() > 0).toList();
+        for (int index = 0; index < changed.size(); index++) {
+            // Only the first takes the place of a single store. The others wait for room, so that runs never fill the
+            // lane's queue.
+            changed.get(index).submit(lanes, index > 0);
+        }
+        changed.forEach(row -> row.await(lanes));
+        int covered = changed.stream()
+                .filter(RunRow::isWritten)
+                .mapToInt(RunRow::writes)
+                .sum();
+        lanes.metrics().combined(Math.max(0, covered - 1));
+    }
+}

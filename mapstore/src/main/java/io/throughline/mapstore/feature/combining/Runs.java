@@ -1,0 +1,95 @@
+package io.throughline.mapstore.feature.combining;
+
+import com.hazelcast.map.impl.operation.EntryOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.PutOperation;
+import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.store.MemberCore;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when a {@link Run} begins, and recognizes its calls when their turn comes. All partition threads of a member share it. */
+final class Runs implements GridRecordStore.Shortcut {
+
+    private static final int MOST_CALLS = 256;
+
+    /** While partitions move, the partition table changes many times a second. */
+    private static final long SETTLED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private record PartitionTable(long stamp, long settledAt) {}
+
+    private final MemberCore core;
+    private final boolean takesPuts;
+    private final boolean takesProcessors;
+
+    /** They are not kept in their record store, because a migration can replace that during the commit. */
+    private final Map<MapOperation, QueuedCall> followers = new ConcurrentHashMap<>();
+
+    private volatile @Nullable PartitionTable lastSeen;
+
+    Runs(MemberCore core) {
+        this.core = core;
+        this.takesPuts = !core.config().switchedOff().contains(Patch.COMBINED_WRITES);
+        this.takesProcessors = !core.config().switchedOff().contains(Patch.COMBINED_PROCESSORS);
+    }
+
+    @Override
+    public Step<?> firstStep(State state, Step<?> ordinary, Route route) {
+        MapOperation operation = state.getOperation();
+        QueuedCall follower = followers.remove(operation);
+        if (follower != null) {
+            follower.guardAnswer();
+            return follower.firstStep(ordinary, route);
+        }
+        GridRecordStore records = (GridRecordStore) state.getRecordStore();
+        if (records.getOffloadedOperations().size() < 2 || !takesWrite(operation)) {
+            return ordinary;
+        }
+        Run run = new Run(core, records, state.getNow());
+        if (!run.isAllowed()) {
+            return ordinary;
+        }
+        // The queue is copied, because a processor may add to it.
+        List<MapOperation> queued = records.getOffloadedOperations().stream()
+                .limit(MOST_CALLS)
+                .takeWhile(next -> (takesWrite(next) || QueuedCall.isGet(next)) && run.admits(next))
+                .toList();
+        if (queued.stream().skip(1).allMatch(QueuedCall::isGet)) {
+            return ordinary;
+        }
+        QueuedCall head = run.callOf(operation);
+        head.guardAnswer();
+        // No processor may run outside a step, before which Hazelcast checks that the member still serves the
+        // partition.
+        return RoutedStep.step(
+                same -> run.decide(head, queued.subList(1, queued.size()), followers::put),
+                RoutedStep.waiting(same -> run.commit(), () -> head.firstStep(ordinary, route)));
+    }
+
+    private boolean takesWrite(MapOperation operation) {
+        return operation instanceof EntryOperation
+                ? takesProcessors && partitionsAreSettled()
+                : takesPuts && (operation instanceof SetOperation || operation instanceof PutOperation);
+    }
+
+    /** A partition that moves during a commit leaves each processor of that commit unknown, so they then commit one at a time. */
+    private boolean partitionsAreSettled() {
+        long stamp = core.member().engine().getPartitionService().getPartitionStateStamp();
+        long now = System.nanoTime();
+        PartitionTable table = lastSeen;
+        if (table == null || table.stamp() != stamp) {
+            table = new PartitionTable(stamp, table == null ? now : now + SETTLED_AFTER_NANOS);
+            lastSeen = table;
+        }
+        return now - table.settledAt() >= 0;
+    }
+}

@@ -1,0 +1,35 @@
+package io.throughline.mapstore.table;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/** Finds out whether anything in the database looks at each value that is written to one of our own tables. */
+public final class ValueWatchers {
+
+    /**
+     * The query reads only catalogs, so it waits for no lock on the table. Foreign keys work by triggers. An index or a generated column can
+     * refuse a value as a constraint does. Of the plugins for logical decoding, only pgoutput goes by publications.
+     */
+    private static final String NONE = """
+            SELECT count(*) FROM pg_class AS entries
+            WHERE oid = (SELECT to_regclass(?)) AND relkind = 'r' AND NOT (relispartition OR relhasrules OR relrowsecurity)
+              AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = entries.oid)
+              AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = entries.oid AND NOT indisprimary)
+              AND NOT EXISTS (
+                SELECT FROM pg_constraint WHERE conrelid = entries.oid AND contype = 'c' AND (conkey <@ ARRAY(
+                  SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE)
+              AND NOT EXISTS (
+                SELECT FROM pg_attribute WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (
+                  attnotnull OR atttypid NOT IN ('text'::regtype, 'bytea'::regtype, 'json'::regtype))))
+              AND NOT EXISTS (SELECT FROM pg_publication WHERE puballtables)
+              AND NOT EXISTS (SELECT FROM pg_publication_rel WHERE prrelid = entries.oid)
+              AND NOT EXISTS (SELECT FROM pg_publication_namespace WHERE pnnspid = relnamespace)
+              AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE database = current_database() AND plugin <> 'pgoutput')""";
+
+    private ValueWatchers() {}
+
+    /** @param table as {@link Table#name} gives it */
+    public static boolean noneOn(Connection connection, String table) throws SQLException {
+        return Sql.of(NONE).with(table).number(connection) == 1;
+    }
+}

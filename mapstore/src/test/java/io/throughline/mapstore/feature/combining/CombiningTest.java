@@ -1,0 +1,392 @@
+package io.throughline.mapstore.feature.combining;
+
+import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.Offloadable;
+import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.listener.EntryUpdatedListener;
+import com.hazelcast.spi.impl.operationservice.OperationAccessor;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.table.ValueWatchers;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A processor that waits on another thread holds a partition's queue, so that the calls behind it form a run. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CombiningTest {
+
+    private static final Semaphore GATE = new Semaphore(0);
+    private static final AtomicInteger PROCESSED = new AtomicInteger();
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private record Gate() implements EntryProcessor<String, String, String>, Offloadable {
+        @Override
+        public String process(Map.Entry<String, String> entry) {
+            GATE.acquireUninterruptibly();
+            return "";
+        }
+
+        @Override
+        public String getExecutorName() {
+            return OFFLOADABLE_EXECUTOR;
+        }
+    }
+
+    private final List<CompletableFuture<?>> calls = new ArrayList<>();
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private EmbeddedGrid grid;
+    private HazelcastInstance owner;
+    private IMap<String, String> kv;
+    private String key;
+    private String neighbour;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        grid = EmbeddedGrid.start(database, 2, yaml -> yaml + "write: {timeout: 60s}\n");
+        kv = grid.newClient().getMap("kv");
+        kv.get("assigns the partitions");
+        grid.awaitSafe();
+    }
+
+    @AfterAll
+    void stop() {
+        grid.close();
+    }
+
+    @BeforeEach
+    void aKeyWhoseWritesCombine() {
+        key = Partitions.newKey(grid.member(0));
+        owner = grid.ownersOf(key).get(0);
+        neighbour = Partitions.neighbourOf(owner, key);
+        double before = grid.combinedWrites();
+        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> {
+            queued(() -> List.of(set(key, "0"), append("0"), append("0")));
+            answers();
+            return grid.combinedWrites() > before;
+        });
+        kv.set(key, "x", 1, TimeUnit.MINUTES);
+        PROCESSED.set(0);
+    }
+
+    @Test
+    void each_call_keeps_its_answer_event_and_backup_and_nothing_shows_before_the_commit() throws Exception {
+        UUID listener = listen();
+        double before = grid.combinedWrites();
+        duringTheCommit(
+                () -> List.of(put("a"), append("b"), kv.getAsync(key), set(neighbour, "n"), put("c"), append("d")),
+                () -> {
+                    assertThat(calls).noneMatch(Future::isDone);
+                    assertThat(events).isEmpty();
+                    grid.members()
+                            .forEach(member ->
+                                    assertThat(Partitions.inMemory(member, key)).isEqualTo("x"));
+                    Partitions.expire(owner, key);
+                });
+
+        assertThat(answers()).containsExactly("x", "a", "ab", "null", "ab", "c");
+        assertThat(grid.combinedWrites() - before).isEqualTo(4);
+        assertThat(PROCESSED).hasValue(2);
+        assertThat(row(key)).isEqualTo("cd");
+        assertThat(row(neighbour)).isEqualTo("n");
+        grid.members()
+                .forEach(member -> assertThat(Partitions.inMemory(member, key)).isEqualTo("cd"));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(events).containsExactly("x>a", "a>ab", "ab>c", "c>cd"));
+        kv.removeEntryListener(listener);
+    }
+
+    @Test
+    void random_calls_get_the_answers_of_a_map_that_takes_them_one_by_one() {
+        Random random = new Random(55);
+        Map<String, String> model = new HashMap<>(Map.of(key, "x"));
+        double before = grid.combinedWrites();
+        for (int round = 0; round < 10; round++) {
+            List<String> expected = new ArrayList<>();
+            queued(() -> Stream.<CompletionStage<?>>generate(() -> randomCall(random, model, expected))
+                    .limit(60)
+                    .toList());
+
+            assertThat(answers()).isEqualTo(expected);
+            assertThat(row(key)).isEqualTo(model.get(key));
+            assertThat(row(neighbour)).isEqualTo(model.get(neighbour));
+            Partitions.expire(owner, random.nextBoolean() ? key : neighbour);
+        }
+        assertThat(grid.combinedWrites() - before).isGreaterThan(100);
+    }
+
+    private CompletionStage<?> randomCall(Random random, Map<String, String> model, List<String> expected) {
+        String target = random.nextBoolean() ? key : neighbour;
+        String value = "v" + random.nextInt(100);
+        String old = model.get(target);
+        record Call(
+                CompletionStage<?> sent,
+                @Nullable String answer,
+                @Nullable String leaves) {}
+        Call call = switch (random.nextInt(16)) {
+            case 0 -> new Call(kv.removeAsync(target), old, null);
+            case 1 -> new Call(kv.submitToKey(target, entry -> entry.setValue(null)), old, null);
+            case 2 -> new Call(set(target, "\0"), "[REFUSED VALUE_TEXT_INVALID]", old);
+            case 3 ->
+                new Call(kv.submitToKey(target, entry -> entry.setValue("\0")), "[REFUSED VALUE_TEXT_INVALID]", old);
+            case 4 ->
+                new Call(
+                        kv.submitToKey(target, entry -> {
+                            throw new IllegalStateException("[thrown]");
+                        }),
+                        "[thrown]",
+                        old);
+            case 5 -> new Call(kv.submitToKey(target, Map.Entry::getValue), old, old);
+            case 6, 7 -> new Call(kv.getAsync(target), old, old);
+            case 8, 9 -> new Call(set(target, value), null, value);
+            case 10, 11, 12 -> new Call(kv.putAsync(target, value), old, value);
+            default ->
+                new Call(kv.submitToKey(target, entry -> entry.setValue(entry.getValue() + value)), old, old + value);
+        };
+        expected.add(String.valueOf(call.answer()));
+        model.compute(target, (same, before) -> call.leaves());
+        return call.sent();
+    }
+
+    @Test
+    void a_trigger_that_was_just_created_sees_every_value_and_each_processor_runs_once() {
+        sql("""
+        CREATE TABLE kv.seen (position serial, value text);
+        CREATE FUNCTION kv.note() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS
+            'BEGIN INSERT INTO kv.seen (value) VALUES (NEW.value); RETURN NULL; END';
+        CREATE TRIGGER note AFTER UPDATE ON kv.entries FOR EACH ROW EXECUTE FUNCTION kv.note()""");
+        queued(() -> List.of(append("a"), put("b"), kv.getAsync(key), append("c"), append("d")));
+        List<String> answers = answers();
+        sql("DROP TRIGGER note ON kv.entries");
+
+        assertThat(answers).containsExactly("x", "xa", "b", "b", "bc");
+        assertThat(grid.database().query(SHARD, "SELECT value FROM kv.seen ORDER BY position"))
+                .containsExactly("xa", "b", "bc", "bcd");
+        assertThat(PROCESSED).hasValue(3);
+    }
+
+    @Test
+    void a_new_constraint_refuses_an_overwritten_value_and_the_processor_that_has_read_it() {
+        sql("ALTER TABLE kv.entries ADD CONSTRAINT good CHECK (value <> 'bad')");
+        queued(() -> List.of(put("a"), put("bad"), kv.getAsync(key), append("!"), put("b"), append("c")));
+        List<String> answers = answers();
+        sql("ALTER TABLE kv.entries DROP CONSTRAINT good");
+
+        assertThat(answers)
+                .containsExactly("x", "[REFUSED DATABASE_REFUSED]", "a", "[REFUSED DATABASE_REFUSED]", "a", "b");
+        assertThat(row(key)).isEqualTo("bc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE PUBLICATION watching FOR TABLE kv.entries",
+                "CREATE PUBLICATION watching FOR TABLES IN SCHEMA kv",
+                "CREATE PUBLICATION watching FOR ALL TABLES",
+                "CREATE RULE watching AS ON DELETE TO kv.entries DO ALSO NOTIFY watching",
+                "CREATE UNIQUE INDEX ON kv.entries (value) WHERE key = 'none'",
+                "ALTER TABLE kv.entries ADD CHECK (length(entries::text) > 0)",
+                "ALTER TABLE kv.entries ADD size int GENERATED ALWAYS AS (length(value)) STORED",
+                "ALTER TABLE kv.entries ALTER value TYPE varchar(1000)",
+                "ALTER TABLE kv.entries ENABLE ROW LEVEL SECURITY"
+            })
+    void whatever_looks_at_each_value_is_found(String watcher) throws SQLException {
+        try (Connection connection = grid.database().connect(SHARD);
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            assertThat(ValueWatchers.noneOn(connection, "kv.entries")).isTrue();
+            statement.execute(watcher);
+            assertThat(ValueWatchers.noneOn(connection, "kv.entries")).isFalse();
+            connection.rollback();
+        }
+    }
+
+    @Test
+    void no_processor_is_repeated_when_the_partition_moves_after_the_commit() throws Exception {
+        PartitionStateManager partitions = ((InternalPartitionServiceImpl)
+                        Partitions.engine(owner).getPartitionService())
+                .getPartitionStateManager();
+        int partition = Partitions.of(owner, key);
+        afterTheCommit(
+                () -> List.of(append("a"), append("b"), set(neighbour, "n"), append("c")),
+                () -> partitions.trySetMigratingFlag(partition));
+        partitions.clearMigratingFlag(partition);
+
+        String unknown = "[UNKNOWN PARTITION_MOVED]";
+        assertThat(answers()).containsExactly(unknown, unknown, "null", unknown);
+        assertThat(PROCESSED).hasValue(3);
+        await().atMost(PATIENCE).until(() -> "xabc".equals(kv.get(key)));
+        assertThat(kv.get(neighbour)).isEqualTo("n");
+    }
+
+    @Test
+    void a_stored_call_that_times_out_before_its_turn_is_unknown_and_its_key_is_evicted() throws Exception {
+        duringTheCommit(
+                () -> List.of(kv.putAsync(key, "a", 1, TimeUnit.MINUTES), append("b")),
+                () -> Partitions.onPartitionThread(owner, key, store -> {
+                    store.getOffloadedOperations()
+                            .forEach(operation -> OperationAccessor.setInvocationTime(operation, 1));
+                    return true;
+                }));
+
+        assertThat(answers()).containsExactly("x", "[UNKNOWN PARTITION_MOVED]");
+        assertThat(kv.get(key)).isEqualTo("ab");
+    }
+
+    @Test
+    void a_commit_in_doubt_makes_all_of_its_writes_unknown() throws Exception {
+        grid.database().standbyNames(SHARD, "ANY 1 (absent)");
+        try {
+            queued(() -> List.of(put("a"), append("b"), put("c"), append("d")));
+            await().atMost(PATIENCE).until(() -> {
+                grid.database()
+                        .sum(
+                                "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = current_database()");
+                return calls.get(0).isDone();
+            });
+        } finally {
+            grid.database().restoreStandbyNames(SHARD);
+        }
+
+        assertThat(answers()).containsOnly("[UNKNOWN NOT_REPLICATED]");
+        assertThat(kv.get(key)).isEqualTo("cd");
+    }
+
+    @Test
+    void the_time_to_live_counts_from_before_the_commit() throws Exception {
+        AtomicLong held = new AtomicLong();
+        duringTheCommit(() -> List.of(put("a"), kv.putAsync(key, "b", 1, TimeUnit.MINUTES)), () -> {
+            held.set(System.currentTimeMillis());
+            // Hazelcast keeps the end in whole seconds.
+            await().until(() -> System.currentTimeMillis() > held.get() + 1100);
+        });
+        answers();
+
+        assertThat(kv.getEntryView(key).getExpirationTime()).isLessThanOrEqualTo(held.get() + 60_000);
+    }
+
+    private CompletionStage<?> set(String target, String value) {
+        return kv.setAsync(target, value);
+    }
+
+    private CompletionStage<?> put(String value) {
+        return kv.putAsync(key, value, 1, TimeUnit.MINUTES);
+    }
+
+    private CompletionStage<?> append(String suffix) {
+        return kv.submitToKey(key, entry -> {
+            PROCESSED.incrementAndGet();
+            return entry.setValue(entry.getValue() + suffix);
+        });
+    }
+
+    private UUID listen() {
+        return kv.addEntryListener(
+                (EntryUpdatedListener<String, String>)
+                        event -> events.add(event.getOldValue() + ">" + event.getValue()),
+                key,
+                true);
+    }
+
+    private void queued(Supplier<List<CompletionStage<?>>> send) {
+        kv.submitToKey(Partitions.neighbourOf(owner, key), new Gate());
+        calls.clear();
+        send.get().forEach(call -> calls.add(call.toCompletableFuture()));
+        // This call does not wait in the queue, and arrives after the others.
+        kv.isLocked(key);
+        GATE.release();
+    }
+
+    /** The key's row is locked meanwhile. */
+    private void duringTheCommit(Supplier<List<CompletionStage<?>>> send, Runnable meanwhile) throws SQLException {
+        try (Connection holder = grid.database().connect(SHARD);
+                Statement lock = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            lock.execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR UPDATE");
+            int before = retries();
+            queued(send);
+            await().atMost(PATIENCE).until(() -> retries() > before);
+            meanwhile.run();
+        }
+    }
+
+    private int retries() {
+        return (int) grid.meters()
+                .counter("throughline.batch.retries", "shard", SHARD)
+                .count();
+    }
+
+    /** The action keeps the partition thread until the rows are written, so it comes before the calls' turns. */
+    private void afterTheCommit(Supplier<List<CompletionStage<?>>> send, Runnable action) throws SQLException {
+        double before = grid.combinedWrites();
+        duringTheCommit(
+                send,
+                () -> Partitions.engine(owner)
+                        .getOperationService()
+                        .execute(new PartitionTask(Partitions.of(owner, key), () -> {
+                            await().atMost(PATIENCE).until(() -> grid.combinedWrites() > before);
+                            action.run();
+                        })));
+        Partitions.awaitOperations(owner, key, 0);
+    }
+
+    /** An error is shown by its code. */
+    private List<String> answers() {
+        return calls.stream()
+                .map(call -> call.handle((answer, error) -> error == null
+                                ? String.valueOf(answer)
+                                : error.toString().replaceAll("(?s).*?(\\[.*?]).*", "$1"))
+                        .orTimeout(30, TimeUnit.SECONDS)
+                        .join())
+                .toList();
+    }
+
+    private @Nullable String row(String target) {
+        return grid
+                .database()
+                .query(SHARD, "SELECT value FROM kv.entries WHERE value IS NOT NULL AND key = '" + target + "'")
+                .stream()
+                .findAny()
+                .orElse(null);
+    }
+
+    private void sql(String statements) {
+        grid.database().execute(SHARD, statements);
+    }
+}
