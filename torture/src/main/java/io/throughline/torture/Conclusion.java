@@ -51,6 +51,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 + evidence.direct().cardinality() + " of them at the shard itself; rows of "
                 + evidence.rows().nodes().size() + " nodes compared.");
         new TreeMap<>(evidence.failures()).forEach((code, count) -> remarks.add("  " + count + " × " + code));
+        remarks.add(evidence.combined() + " writes were combined with the store of another operation.");
         if (!evidence.nearCached().isEmpty()) {
             remarks.add("The clients " + evidence.nearCached() + " had a Near Cache.");
         }
@@ -74,6 +75,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
         ObjectNode json = JsonForm.of(result);
         json.put("operations", evidence.operations().size())
                 .put("direct", evidence.direct().cardinality())
+                .put("combined", evidence.combined())
                 .put("nodesRead", evidence.rows().nodes().size())
                 .put("folder", exitCode() == ExitCode.DONE ? "" : folder.toString());
         ObjectNode failures = json.putObject("failures");

@@ -2,6 +2,7 @@ package io.throughline.torture;
 
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
+import io.throughline.torture.history.ClusterChanges;
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.Nemesis;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param unrecovered members that did not find a new primary while the old one was silent; empty where all did
  * @param needlessErrors the first error of each kind in a run without faults; empty in other runs
  * @param feed the members' counters in a run with {@code --keep-for}; all zero in other runs
+ * @param combined how many writes were covered by the store of another operation, without those on the embedded member
  */
 record Evidence(
         List<Operation> operations,
@@ -36,7 +38,9 @@ record Evidence(
         List<String> unanswered,
         List<String> unrecovered,
         List<String> needlessErrors,
-        FeedCounts feed) {
+        FeedCounts feed,
+        long combined,
+        ClusterChanges changes) {
 
     /** Why not everything can be checked; empty where it can. */
     List<String> obstacles() {

@@ -6,6 +6,7 @@ import io.throughline.torture.check.HistoryChecker;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.NodeRows;
+import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
@@ -46,7 +47,8 @@ final class Judgement {
                 .rowsRead(evidence.rows().readAt())
                 .fellBack(operation -> evidence.direct().get(operation.id()))
                 .nearCached(operation -> evidence.nearCached().contains(operation.client()))
-                .moved(during(evidence.unrest(), MOVING))
+                .moved(during(evidence.unrest(), MOVING).or(evidence.changes()::movedDuring))
+                .memberLost(memberLost(evidence))
                 .cutOff(during(evidence.unrest(), CUTTING));
         InterceptorGap gap =
                 InterceptorGap.of(evidence.operations(), during(evidence.unrest(), Set.of(FaultName.RESTART_ALL)));
@@ -54,6 +56,15 @@ final class Judgement {
                 .check(
                         evidence.operations().stream().map(gap::excuse).toList(),
                         key -> gap.excuse(key, stored(evidence.rows(), key)));
+    }
+
+    /** A call that a member has run and never answered was under way when the fault struck, or when the others dropped that member. */
+    private static Predicate<Operation> memberLost(Evidence evidence) {
+        List<Nemesis.Unrest> strikes = evidence.faults().stream()
+                .filter(Fault::struck)
+                .map(fault -> new Nemesis.Unrest(Set.of(FaultName.of(fault.name())), fault.begun(), fault.ended()))
+                .toList();
+        return during(strikes, MOVING).or(during(evidence.unrest(), CUTTING)).or(evidence.changes()::lostMemberDuring);
     }
 
     /** The unrest of a clock fault includes the longest jump. An entry that was loaded just before the jump back stays one TTL more. */

@@ -7,7 +7,9 @@ import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.workload.Workload;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,6 +45,8 @@ record TorturePlan(
     /** Each of the SQL client's threads has up to six keys, so it writes a key every 18 s on average. */
     private static final Duration SQL_PAUSE = Duration.ofSeconds(3);
 
+    private static final Duration LONGEST_BURST_PAUSE = Duration.ofMillis(125);
+
     /** The kinds of client that can have a Near Cache. */
     static final Set<ClientKind> NEAR_CACHING = Set.of(ClientKind.PLAIN, ClientKind.RESILIENT, ClientKind.EMBEDDED);
 
@@ -64,6 +68,16 @@ record TorturePlan(
                 kind == ClientKind.SQL ? SQL_PAUSE : pause,
                 faults.isEmpty(),
                 thread == 0 && hasNearCache(index));
+    }
+
+    /** What one more thread of this client does, if it sends bursts. It does nothing else, so that a fault meets writes that are being combined. */
+    Optional<Worker.Job> burstJob(ClientKind kind) {
+        List<Workload> hot =
+                keys.stream().filter(workload -> workload.hasBurstsOf(kind)).toList();
+        return hot.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Worker.Job(hot, ttl, Collections.min(List.of(pause, LONGEST_BURST_PAUSE)), false, false));
     }
 
     /** Whether the client at this index has a Near Cache. Only the first of a kind has one, so that the others are checked strictly. */

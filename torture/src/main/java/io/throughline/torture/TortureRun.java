@@ -2,6 +2,7 @@ package io.throughline.torture;
 
 import io.throughline.localpostgres.Progress;
 import io.throughline.torture.clients.Children;
+import io.throughline.torture.clients.ClusterWatch;
 import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.KeyedSeat;
 import io.throughline.torture.clients.RunClock;
@@ -10,10 +11,11 @@ import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.format.RowDecoder;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.grid.FeedCounts;
-import io.throughline.torture.grid.FeedWatch;
 import io.throughline.torture.grid.FinalRows;
+import io.throughline.torture.grid.MetricsWatch;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.ClusterChanges;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.nemesis.Faults;
 import io.throughline.torture.nemesis.Nemesis;
@@ -79,30 +81,30 @@ final class TortureRun {
         ValueTexts values = ValueTexts.of(plan.formats().values(), plan.clients());
         Roster roster = new Roster(
                 grid, clock, new Children(plan.python(), plan.folder().path(), values));
-        try (FeedWatch feed = new FeedWatch(grid);
+        try (MetricsWatch metrics = new MetricsWatch(grid);
                 InterceptorClient interceptor = roster.openInterceptorClient()) {
             Supplier<List<String>> health = () -> ailments(grid, interceptor);
-            if (plan.keepFor()) {
-                feed.start();
-            }
+            metrics.start();
+            ClusterChanges changes = ClusterWatch.start(interceptor.client(), clock);
             openClients(roster, clock);
             awaitWell(health);
             crew.start();
             Optional<Nemesis> nemesis = nemesis(grid, health, clock);
             List<String> ailments;
             if (nemesis.isPresent()) {
-                workUnderFaults(clock, nemesis.get());
+                workUnderFaults(clock, metrics, nemesis.get());
                 say.accept("No more faults; waiting until the grid is well …");
                 ailments = awaitWell(health);
                 // What clients do on a grid that is well again is checked as well.
                 TimeUnit.SECONDS.sleep(AFTERWARDS_SECONDS);
             } else {
-                work(clock, () -> true);
+                work(clock, metrics, () -> true);
                 ailments = awaitWell(health);
             }
             List<String> unanswered = endClients();
             say.accept("Reading the rows of every node …");
             FinalRows rows = FinalRows.read(grid.config(), new RowDecoder(plan.formats(), keys), PATIENCE, clock::now);
+            metrics.read();
             return new Evidence(
                     recorder.operations(),
                     recorder.direct(),
@@ -115,7 +117,9 @@ final class TortureRun {
                     unanswered,
                     nemesis.map(Nemesis::unrecovered).orElse(List.of()),
                     nemesis.isPresent() ? List.of() : recorder.firstErrors(),
-                    plan.keepFor() ? feed.counts() : FeedCounts.NONE);
+                    plan.keepFor() ? metrics.feed() : FeedCounts.NONE,
+                    metrics.combined(),
+                    changes);
         } finally {
             endClients();
         }
@@ -152,9 +156,14 @@ final class TortureRun {
             say.accept("Opening a client: " + kind.name().toLowerCase(Locale.ROOT) + " …");
             Seat seat = new KeyedSeat(roster.open(kind, plan.hasNearCache(index)), keys);
             List<Worker> workers = new ArrayList<>();
+            List<Worker.Job> jobs = new ArrayList<>();
             for (int thread = 0; thread < Worker.THREADS; thread++) {
+                jobs.add(plan.job(index, thread));
+            }
+            plan.burstJob(kind).ifPresent(jobs::add);
+            for (int thread = 0; thread < jobs.size(); thread++) {
                 long seed = plan.seed() * 1_000 + (index + 1) * 10L + thread;
-                workers.add(new Worker(seat, plan.job(index, thread), thread, seed, recorder, clock, ended));
+                workers.add(new Worker(seat, jobs.get(thread), thread, seed, recorder, clock, ended));
             }
             crew.add(kind.name(), seat, workers);
         }
@@ -166,21 +175,22 @@ final class TortureRun {
         return crew.end();
     }
 
-    private void workUnderFaults(RunClock clock, Nemesis nemesis) throws InterruptedException {
+    private void workUnderFaults(RunClock clock, MetricsWatch metrics, Nemesis nemesis) throws InterruptedException {
         Thread faults = new Thread(() -> run(nemesis), "nemesis");
         faults.start();
-        work(clock, faults::isAlive);
+        work(clock, metrics, faults::isAlive);
         nemesis.stop();
         faults.join();
     }
 
-    private void work(RunClock clock, BooleanSupplier goesOn) throws InterruptedException {
+    private void work(RunClock clock, MetricsWatch metrics, BooleanSupplier goesOn) throws InterruptedException {
         long deadline = System.nanoTime() + plan.length().toNanos();
         long next = System.nanoTime();
         while (System.nanoTime() - deadline < 0 && !stopped.getAsBoolean() && goesOn.getAsBoolean()) {
             if (System.nanoTime() - next > 0) {
                 next += TimeUnit.SECONDS.toNanos(SAY_EVERY_SECONDS);
-                say.accept(seconds(clock) + recorder.count() + " operations");
+                say.accept(
+                        seconds(clock) + recorder.count() + " operations, " + metrics.combined() + " writes combined");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }

@@ -5,6 +5,7 @@ import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
+import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Request;
 import io.throughline.torture.workload.Hands;
@@ -51,7 +52,7 @@ final class Worker implements Runnable {
     private int writes;
     private volatile String asked = "";
 
-    /** @param thread below {@link #THREADS} */
+    /** @param thread below {@link #THREADS}, unless it uses only hot keys */
     Worker(Seat seat, Job job, int thread, long seed, Recorder recorder, RunClock clock, CountDownLatch stopped) {
         this.seat = seat;
         this.thread = thread;
@@ -84,12 +85,22 @@ final class Worker implements Runnable {
         Workload workload = job.workloads().get(random.nextInt(job.workloads().size()));
         int slot = random.nextInt(Workload.SLOTS / THREADS) * THREADS + thread;
         String key = workload.key(slot, clock.now(), job.ttl(), random, () -> fresh(client));
-        Hands hands = request -> {
-            List<Operation> done = perform(client, request);
-            if (job.readsBackups() && workload.isGrouped() && random.nextInt(READ_BACKUPS_EVERY) == 0) {
-                readBackups(client, request);
+        boolean readsBackups = job.readsBackups() && workload.isGrouped() && workload.map() != MapName.HOT;
+        Hands hands = new Hands() {
+            @Override
+            public List<Operation> perform(Request request) {
+                List<Operation> done = Worker.this.perform(client, request);
+                if (readsBackups && random.nextInt(READ_BACKUPS_EVERY) == 0) {
+                    readBackups(client, request);
+                }
+                return done;
             }
-            return done;
+
+            @Override
+            public void pipeline(List<Request> burst) {
+                asked = burst.size() + " pipelined calls on " + key + " by client " + client.number();
+                client.pipeline(burst).forEach(answer -> recorder.record(client, Call.PIPELINED, answer));
+            }
         };
         if (job.onlyReads() && !workload.isGrouped()) {
             hands.perform(new Request(workload.map(), Call.SINGLE, Map.of(key, new Action.Get(null))));

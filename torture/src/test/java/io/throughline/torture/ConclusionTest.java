@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.cli.ExitCode;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
+import io.throughline.torture.history.ClusterChanges;
 import io.throughline.torture.page.TortureResult;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -42,7 +43,9 @@ final class ConclusionTest {
                 unanswered,
                 unrecovered,
                 errors,
-                feed);
+                feed,
+                0,
+                new ClusterChanges());
         return new Conclusion(
                 TortureResult.of(1, "long", "json", List.of(), List.of(), Judgement.of(evidence, false)),
                 evidence,

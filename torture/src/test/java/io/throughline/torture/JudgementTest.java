@@ -11,6 +11,7 @@ import io.throughline.torture.grid.NodeRows;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.ClusterChanges;
 import io.throughline.torture.history.Masks;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.FaultName;
@@ -57,7 +58,9 @@ final class JudgementTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        FeedCounts.NONE),
+                        FeedCounts.NONE,
+                        0,
+                        new ClusterChanges()),
                 keepFor);
     }
 

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * @param cutOff whether this may have been answered by a member that was cut off from the others
  * @param clockShifted whether a member with a wrong clock may have kept an entry in memory beyond its end
  * @param nearCached whether the client of this operation has a Near Cache
+ * @param memberLost whether a member may have died or been dropped while this was under way
  * @param rowsRead when the last of the final rows had been read, ns
  */
 public record Circumstances(
@@ -23,6 +24,7 @@ public record Circumstances(
         Predicate<Operation> cutOff,
         Predicate<Operation> clockShifted,
         Predicate<Operation> nearCached,
+        Predicate<Operation> memberLost,
         long rowsRead) {
 
     /** How long an entry lives in memory as the grid is shipped, ns. */
@@ -40,6 +42,7 @@ public record Circumstances(
                 operation -> false,
                 operation -> false,
                 operation -> false,
+                operation -> false,
                 0);
     }
 
@@ -49,30 +52,34 @@ public record Circumstances(
     }
 
     public Circumstances staleness(long bound) {
-        return new Circumstances(bound, fellBack, moved, cutOff, clockShifted, nearCached, rowsRead);
+        return new Circumstances(bound, fellBack, moved, cutOff, clockShifted, nearCached, memberLost, rowsRead);
     }
 
     public Circumstances fellBack(Predicate<Operation> those) {
-        return new Circumstances(staleness, those, moved, cutOff, clockShifted, nearCached, rowsRead);
+        return new Circumstances(staleness, those, moved, cutOff, clockShifted, nearCached, memberLost, rowsRead);
     }
 
     public Circumstances moved(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, those, cutOff, clockShifted, nearCached, rowsRead);
+        return new Circumstances(staleness, fellBack, those, cutOff, clockShifted, nearCached, memberLost, rowsRead);
     }
 
     public Circumstances cutOff(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, those, clockShifted, nearCached, rowsRead);
+        return new Circumstances(staleness, fellBack, moved, those, clockShifted, nearCached, memberLost, rowsRead);
     }
 
     public Circumstances clockShifted(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, those, nearCached, rowsRead);
+        return new Circumstances(staleness, fellBack, moved, cutOff, those, nearCached, memberLost, rowsRead);
     }
 
     public Circumstances nearCached(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, those, rowsRead);
+        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, those, memberLost, rowsRead);
+    }
+
+    public Circumstances memberLost(Predicate<Operation> those) {
+        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, nearCached, those, rowsRead);
     }
 
     public Circumstances rowsRead(long moment) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, nearCached, moment);
+        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, nearCached, memberLost, moment);
     }
 }

@@ -1,6 +1,7 @@
 package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,6 +51,10 @@ public final class HistoryChecker {
                 .collect(Collectors.groupingBy(Operation::key, TreeMap::new, Collectors.toList()));
         List<KeyResult> results = new ArrayList<>();
         ofKey.forEach((key, operations) -> {
+            if (MapName.isHot(key)) {
+                results.add(new HotHistory(key, operations, stored.apply(key), circumstances).check());
+                return;
+            }
             KeyHistory keyHistory = new KeyHistory(key, operations, circumstances);
             results.add(new KeyCheck(keyHistory, stored.apply(key), bound).run());
             counts.add(keyHistory);

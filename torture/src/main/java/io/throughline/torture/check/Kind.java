@@ -8,6 +8,8 @@ public enum Kind {
     RESURRECTED_DELETE("a deleted value came back"),
     OWN_WRITE_LOST("a client did not read its own write"),
     LOST_INCREMENT("two increments got one number"),
+    EXTRA_INCREMENT("a counter is higher than its increments explain"),
+    OVERTAKEN_WRITE("a call overtook its caller's own write"),
     STALE_READ("a read was further behind than promised"),
     ENDED_VALUE("a value was seen after its time to live"),
     WRONG_WHOLE_MAP_READ("a whole-map call missed an acknowledged write"),

@@ -14,6 +14,7 @@ public record CallsByMap(
         GridCalls carts,
         GridCalls masked,
         GridCalls plain,
+        GridCalls hot,
         Supplier<GridCalls> destroyed)
         implements GridCalls {
 
@@ -29,6 +30,7 @@ public record CallsByMap(
                 open.apply(MapName.CARTS.text(), values),
                 open.apply(MapName.MASKED.text(), values),
                 open.apply(MapName.PLAIN.text(), values),
+                open.apply(MapName.HOT.text(), values),
                 () -> open.apply(MapName.DESTROYED.text(), values));
     }
 
@@ -41,8 +43,14 @@ public record CallsByMap(
             case CARTS -> carts.call(request);
             case MASKED -> masked.call(request);
             case PLAIN -> plain.call(request);
+            case HOT -> hot.call(request);
             case DESTROYED -> destroyed.get().call(request);
         };
+    }
+
+    @Override
+    public Supplier<Done> send(Request request) {
+        return hot.send(request);
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -103,16 +105,27 @@ final class ChildClient implements TortureClient {
 
     @Override
     public Answer perform(Request asked) {
-        Pending request = new Pending(asked, clock.now(), new CompletableFuture<>());
-        long id = ids.incrementAndGet();
-        pending.put(id, request);
-        if (!send(Wire.question(new Wire.Question(id, asked))) || ended) {
-            request.answer().complete(unknown(asked, request.sent()));
+        return pipeline(List.of(asked)).get(0);
+    }
+
+    @Override
+    public List<Answer> pipeline(List<Request> burst) {
+        List<Wire.Question> questions = new ArrayList<>();
+        List<Pending> sent = new ArrayList<>();
+        for (Request asked : burst) {
+            Pending request = new Pending(asked, clock.now(), new CompletableFuture<>());
+            long id = ids.incrementAndGet();
+            pending.put(id, request);
+            sent.add(request);
+            questions.add(new Wire.Question(id, asked));
+        }
+        if (!send(Wire.questions(questions)) || ended) {
+            sent.forEach(request -> request.answer().complete(unknown(request.asked(), request.sent())));
         }
         try {
-            return request.answer().join();
+            return sent.stream().map(request -> request.answer().join()).toList();
         } finally {
-            pending.remove(id);
+            questions.forEach(question -> pending.remove(question.id()));
         }
     }
 

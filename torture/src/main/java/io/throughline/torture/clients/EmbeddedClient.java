@@ -7,6 +7,7 @@ import com.hazelcast.partition.PartitionService;
 import io.throughline.mapstore.Throughline;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Request;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -88,10 +90,15 @@ public final class EmbeddedClient {
         answers.println("{\"ready\": true}");
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-            Wire.Question question = Wire.question(line);
+            List<Wire.Question> questions = Wire.questions(line);
             threads.execute(() -> {
-                Answer answer = calls.perform(question.request());
-                answers.println(Wire.response(new Wire.Response(question.id(), answer)));
+                List<Request> asked =
+                        questions.stream().map(Wire.Question::request).toList();
+                List<Answer> done = asked.size() == 1 ? List.of(calls.perform(asked.get(0))) : calls.pipeline(asked);
+                for (int index = 0; index < done.size(); index++) {
+                    answers.println(
+                            Wire.response(new Wire.Response(questions.get(index).id(), done.get(index))));
+                }
                 if (!member.getLifecycleService().isRunning()) {
                     System.exit(FENCED);
                 }

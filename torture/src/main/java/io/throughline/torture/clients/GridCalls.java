@@ -3,6 +3,7 @@ package io.throughline.torture.clients;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Request;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The calls of one map of one client. Throws what the client throws. */
 public interface GridCalls {
@@ -14,6 +15,11 @@ public interface GridCalls {
     record Done(Map<String, Action> actions, boolean direct) {}
 
     Done call(Request request);
+
+    /** Sends a {@link io.throughline.torture.history.Call#PIPELINED} call, and returns what waits for its result. */
+    default Supplier<Done> send(Request request) {
+        throw new UnsupportedOperationException("only the stock map sends bursts");
+    }
 
     /** Whether a call that failed may have gone to the shard directly. */
     boolean mayGoDirectly();

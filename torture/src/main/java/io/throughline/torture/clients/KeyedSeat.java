@@ -4,6 +4,7 @@ import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -35,8 +36,21 @@ public record KeyedSeat(Seat seat, KeyTable keys) implements Seat {
 
         @Override
         public Answer perform(Request request) {
-            Answer answer =
-                    client.perform(new Request(request.map(), request.call(), renamed(request.actions(), keys::key)));
+            return withNames(client.perform(withKeys(request)));
+        }
+
+        @Override
+        public List<Answer> pipeline(List<Request> burst) {
+            return client.pipeline(burst.stream().map(this::withKeys).toList()).stream()
+                    .map(this::withNames)
+                    .toList();
+        }
+
+        private Request withKeys(Request request) {
+            return new Request(request.map(), request.call(), renamed(request.actions(), keys::key));
+        }
+
+        private Answer withNames(Answer answer) {
             return new Answer(
                     renamed(answer.actions(), keys::name),
                     answer.invoked(),

@@ -2,6 +2,7 @@ package io.throughline.torture.clients;
 
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
+import java.util.List;
 
 /** A client in this JVM. */
 public final class LocalClient implements TortureClient {
@@ -32,6 +33,11 @@ public final class LocalClient implements TortureClient {
     @Override
     public Answer perform(Request request) {
         return calls.perform(request);
+    }
+
+    @Override
+    public List<Answer> pipeline(List<Request> burst) {
+        return calls.pipeline(burst);
     }
 
     @Override

@@ -17,12 +17,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +68,7 @@ public final class MapCalls implements GridCalls {
         Action action = request.action();
         return switch (request.call()) {
             case SINGLE -> Map.of(name, single(key, action));
+            case PIPELINED -> send(request).get().actions();
             case GET_ALL -> getAll(request);
             case PUT_ALL -> putAll(request);
             case REMOVE_ALL -> removeAll(request);
@@ -93,6 +98,37 @@ public final class MapCalls implements GridCalls {
             case ENTRY_SET -> listed(request, map.entrySet());
             case QUERY -> listed(request, map.entrySet(keysOf(request)));
             case ITERATOR -> iterated(request);
+        };
+    }
+
+    @Override
+    public Supplier<Done> send(Request request) {
+        Object key = KeyTexts.key(request.key());
+        Action asked = request.action();
+        if (asked instanceof Action.Get) {
+            return awaiting(request, map.getAsync(key), seen -> new Action.Get(ValueTexts.text(seen)));
+        } else if (asked instanceof Action.Put put) {
+            return awaiting(request, map.setAsync(key, values.value(put.value())), nothing -> put);
+        } else if (asked instanceof Action.Swap swap) {
+            return awaiting(
+                    request,
+                    map.putAsync(key, values.value(swap.value())),
+                    old -> new Action.Swap(ValueTexts.text(old), swap.value()));
+        }
+        return awaiting(request, map.submitToKey(key, new Increment(values)), Action.Increment::new);
+    }
+
+    private static <T> Supplier<Done> awaiting(Request request, CompletionStage<T> sent, Function<T, Action> answered) {
+        return () -> {
+            try {
+                return new Done(
+                        Map.of(
+                                request.key(),
+                                answered.apply(sent.toCompletableFuture().join())),
+                        false);
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
         };
     }
 

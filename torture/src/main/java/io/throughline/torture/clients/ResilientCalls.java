@@ -7,9 +7,12 @@ import io.throughline.client.ServedBy;
 import io.throughline.torture.format.KeyTexts;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Request;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /** The resilient map. It has no entry processors. */
 public final class ResilientCalls implements GridCalls {
@@ -24,6 +27,11 @@ public final class ResilientCalls implements GridCalls {
 
     @Override
     public Done call(Request request) {
+        if (request.call() == Call.GET_ALL) {
+            return getAll(request);
+        } else if (request.call() == Call.PUT_ALL) {
+            return putAll(request);
+        }
         String name = request.key();
         Object key = KeyTexts.key(name);
         Action asked = request.action();
@@ -45,6 +53,25 @@ public final class ResilientCalls implements GridCalls {
             return done(name, replace.answered(decision.applied()), decision.servedBy());
         }
         throw new IllegalArgumentException("the resilient map can't do " + asked);
+    }
+
+    private Done getAll(Request request) {
+        Map<Object, Reading<Object>> readings = map.getAll(
+                request.actions().keySet().stream().map(KeyTexts::key).toList());
+        Map<String, Action> seen = new HashMap<>();
+        for (String name : request.actions().keySet()) {
+            Reading<Object> reading =
+                    Objects.requireNonNull(readings.get(KeyTexts.key(name)), "no reading for key " + name);
+            seen.put(name, new Action.Get(ValueTexts.text(reading.value())));
+        }
+        return new Done(seen, readings.values().stream().anyMatch(reading -> reading.servedBy() == ServedBy.SHARD));
+    }
+
+    private Done putAll(Request request) {
+        Map<Object, Object> entries = new HashMap<>();
+        request.actions()
+                .forEach((name, put) -> entries.put(KeyTexts.key(name), values.value(((Action.Put) put).value())));
+        return new Done(request.actions(), map.putAll(entries).containsValue(ServedBy.SHARD));
     }
 
     private Decision<Object> decided(Object key, Action.ReplaceIfSame replace) {

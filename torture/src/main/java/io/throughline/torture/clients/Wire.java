@@ -10,8 +10,11 @@ import io.throughline.torture.history.Call;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Request;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,15 @@ final class Wire {
     record Question(long id, Request request) {}
 
     record Response(long id, Answer answer) {}
+
+    /** The questions of a burst share a line. Tabs separate them, because JSON escapes its own. */
+    static String questions(List<Question> burst) {
+        return burst.stream().map(Wire::question).collect(Collectors.joining("\t"));
+    }
+
+    static List<Question> questions(String line) {
+        return Stream.of(line.split("\t")).map(Wire::question).toList();
+    }
 
     static String question(Question question) {
         ObjectNode line = JSON.createObjectNode()

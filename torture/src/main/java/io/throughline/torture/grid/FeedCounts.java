@@ -22,7 +22,7 @@ public record FeedCounts(long hits, long misses, long leasesEnded, long samples,
                 sum(page, "throughline_feed_mismatches_total{", ""));
     }
 
-    private static long sum(String page, String start, String label) {
+    static long sum(String page, String start, String label) {
         return page.lines()
                 .filter(line -> line.startsWith(start) && line.contains(label))
                 .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))

@@ -32,6 +32,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
               orders: {table: %3$s, shard: %4$s, value-format: json%5$s}
               masked: {%1$s%5$s}
               plain: {%1$s, semantics: plain}
+              hot: {%1$s}
               destroyed: {%1$s%5$s}
               "cart*": {%1$s, schema: carts%5$s}
             read: {from: %2$s}
@@ -85,7 +86,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
                 .replace("\n  network:\n", "\n  network:\n" + networkSettings)
                 .replace(
                         "\n    blobs: *written-through\n",
-                        Stream.of("timed", "orders", "masked", "destroyed", "\"cart*\"")
+                        Stream.of("timed", "orders", "masked", "hot", "destroyed", "\"cart*\"")
                                 .map(map -> "    " + map + ": *written-through\n")
                                 .collect(Collectors.joining("", "\n", "")))
                 .replaceFirst(

@@ -2,8 +2,10 @@ package io.throughline.torture.history;
 
 /** The client call that carries one {@link Action} for each of its keys. */
 public enum Call {
-    /** The action's own method, such as {@code get}, {@code set} or {@code delete}. Resilient maps have no other call. */
+    /** The action's own method, such as {@code get}, {@code set} or {@code delete}.  */
     SINGLE("", true),
+    /** The asynchronous form of that method, in a burst. A burst's operations share their invocation, and their ids give their order. */
+    PIPELINED("pipelined", true),
     GET_ALL("getAll", false),
     PUT_ALL("putAll", false),
     REMOVE_ALL("removeAll", true),

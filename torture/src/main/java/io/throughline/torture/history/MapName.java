@@ -18,16 +18,23 @@ public enum MapName {
     MASKED,
     /** Has {@code semantics: plain}, so an application's {@code evict} is a delete. */
     PLAIN,
+    /** Never has a trigger or a Near Cache, so that its queued writes are combined in every run. */
+    HOT,
     /** Is destroyed again and again while it is in use. */
     DESTROYED;
 
     /** The maps that can have a Near Cache for a whole run. {@code destroy} would replace it. */
     public static Set<MapName> nearCached() {
-        return EnumSet.complementOf(EnumSet.of(DESTROYED));
+        return EnumSet.complementOf(EnumSet.of(HOT, DESTROYED));
     }
 
     /** The name of the map. A map with a table of ours has it in the schema of that name. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether this name in the history is that of a key of {@link #HOT}. */
+    public static boolean isHot(String key) {
+        return key.startsWith(HOT.text() + "-");
     }
 }

@@ -15,4 +15,9 @@ public interface Hands {
     default Operation perform(String key, Action asked) {
         return perform(Request.single(key, asked)).get(0);
     }
+
+    /** Makes these calls in their order. A real client sends them all before it waits for an answer. */
+    default void pipeline(List<Request> burst) {
+        burst.forEach(this::perform);
+    }
 }

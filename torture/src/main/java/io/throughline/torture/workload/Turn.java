@@ -5,6 +5,7 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Request;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -163,6 +164,39 @@ enum Turn {
         @Override
         void take(Hands hands, String group, Random random, Supplier<String> fresh) {
             hands.perform(CallMix.PLAIN.draw(group, random, fresh));
+        }
+    },
+    HOT_REGISTER {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            HotKeys.register(hands, group, random, fresh);
+        }
+    },
+    HOT_COUNTER {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            HotKeys.counter(hands, group, random);
+        }
+    },
+    HOT_READ {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            HotKeys.read(hands, group);
+        }
+    },
+    /** The resilient map's calls on several keys of one partition, beside its calls on one of them. */
+    RESILIENT_BULK {
+        @Override
+        void take(Hands hands, String group, Random random, Supplier<String> fresh) {
+            List<String> keys = KeyGroups.keys(group, 3);
+            int dice = random.nextInt(100);
+            if (dice < 45) {
+                hands.perform(Request.ofEach(Call.GET_ALL, keys, () -> new Action.Get(null)));
+            } else if (dice < 75) {
+                hands.perform(Request.ofEach(Call.PUT_ALL, keys, () -> new Action.Put(fresh.get())));
+            } else {
+                UNCONDITIONAL.take(hands, keys.get(random.nextInt(keys.size())), random, fresh);
+            }
         }
     },
     /** Deletes a key of a plain map by {@code evict}. */

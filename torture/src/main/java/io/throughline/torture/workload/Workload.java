@@ -2,6 +2,7 @@ package io.throughline.torture.workload;
 
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Request;
 import java.time.Duration;
 import java.util.Comparator;
@@ -27,6 +28,10 @@ public enum Workload {
     SHARED_REGISTER("mixed", Circle.ALL, Turn.UNCONDITIONAL),
     ONCE("once", Circle.ALL, Turn.ONCE),
     BULK("bulk", Circle.CACHE, Turn.BULK),
+    SHARD_BULK("bulk-direct", Circle.SHARD, Turn.RESILIENT_BULK),
+    /** Resilient clients only read the hot keys, so no write bypasses the cache and nothing excuses an old value. */
+    HOT_REGISTER("hot", Circle.ALL, Turn.HOT_REGISTER, MapName.HOT),
+    HOT_COUNTER("hot-count", Circle.ALL, Turn.HOT_COUNTER, MapName.HOT),
     SUM("sum", Circle.CACHE, Turn.SUM),
     LOCKED("locked", Circle.CACHE, Turn.LOCKED),
     /** {@code StringPartitioningStrategy} chooses the partition by what follows the {@code @} in these keys. */
@@ -155,7 +160,12 @@ public enum Workload {
 
     /** Whether a turn works on a {@linkplain KeyGroups group of keys} that all threads of a client share. */
     public boolean isGrouped() {
-        return GROUPED.contains(turn);
+        return map == MapName.HOT || GROUPED.contains(turn);
+    }
+
+    /** Whether this kind of client sends bursts of pipelined calls to these keys. */
+    public boolean hasBurstsOf(ClientKind kind) {
+        return map == MapName.HOT && Circle.CACHE.takes(kind);
     }
 
     /**
@@ -172,6 +182,9 @@ public enum Workload {
         if (circle == Circle.SQL) {
             // The slots change their keys at different times, so that a fault always meets some old entries.
             return prefix + "-" + (now + slot * SQL_GENERATION_NANOS / SLOTS) / SQL_GENERATION_NANOS + "-" + slot;
+        }
+        if (map == MapName.HOT) {
+            return HotKeys.group(prefix, now, random);
         }
         if (this == ROUTED) {
             return lasting(slot, now).replaceFirst("-", "@");
@@ -204,7 +217,17 @@ public enum Workload {
     }
 
     public void turn(ClientKind kind, Hands hands, String key, Random random, Supplier<String> fresh) {
-        Hands onMap = request -> hands.perform(new Request(map, request.call(), request.actions()));
+        Hands onMap = new Hands() {
+            @Override
+            public List<Operation> perform(Request request) {
+                return hands.perform(new Request(map, request.call(), request.actions()));
+            }
+
+            @Override
+            public void pipeline(List<Request> burst) {
+                hands.pipeline(burst);
+            }
+        };
         nextTurn(kind, random).take(onMap, key, random, fresh);
     }
 
@@ -212,6 +235,9 @@ public enum Workload {
         if (circle == Circle.SQL) {
             boolean writes = kind == ClientKind.SQL || (Circle.CACHE.takes(kind) && random.nextInt(WRITE_EVERY) == 0);
             return writes ? Turn.WRITE : turn;
+        }
+        if (map == MapName.HOT && !hasBurstsOf(kind)) {
+            return Turn.HOT_READ;
         }
         if (this == SHARED_PLAIN && Circle.CACHE.takes(kind) && random.nextInt(EVICT_EVERY) == 0) {
             return Turn.EVICT;

@@ -113,17 +113,31 @@ class Calls:
         return time.monotonic_ns() - self._origin
 
     def perform(self, request):
-        [(key, action)] = request["actions"].items()
-        answer = {"id": request["id"], "actions": {key: action}, "direct": True, "error": "", "invoked": self._now()}
+        actions = request["actions"]
+        answer = {"id": request["id"], "actions": actions, "direct": True, "error": "", "invoked": self._now()}
         try:
-            found = self._call(request["map"], key_of(key), action)
-            answer.update(completed=self._now(), outcome="ok", direct=found.pop("direct"))
-            action.update(found)
+            direct = self._fill_in(request["map"], request["call"], actions)
+            answer.update(completed=self._now(), outcome="ok", direct=direct)
         except throughline.RefusedError as refused:
             answer.update(completed=self._now(), outcome="refused", error=f"REFUSED {refused.code}: {refused.story}")
         except Exception as failed:  # whatever else is told may come after the write
             answer.update(completed=self._now(), outcome="unknown", error=f"{type(failed).__name__}: {failed}")
         return answer
+
+    def _fill_in(self, map_name: str, call: str, actions: dict[str, dict]) -> bool:
+        """Makes the call, adds what it found to the actions, and returns whether a shard served any key."""
+        by_key = {key_of(text): action for text, action in actions.items()}
+        if call == "GET_ALL":
+            readings = self._maps[map_name].get_all(by_key)
+            for key, action in by_key.items():
+                action["seen"] = text_of(key, readings[key].value)
+            return any(is_direct(reading.served_by) for reading in readings.values())
+        if call == "PUT_ALL":
+            entries = {key: self._value_of(action["value"]) for key, action in by_key.items()}
+            return any(map(is_direct, self._maps[map_name].put_all(entries).values()))
+        [(key, action)] = by_key.items()
+        action.update(self._call(map_name, key, action))
+        return action.pop("direct")
 
     def _call(self, map_name, key, action):
         kv = self._maps[map_name]
@@ -161,7 +175,7 @@ def main():
         default_int_type=IntType.LONG,
         compact_serializers=[KEY_SERIALIZER, *VALUE_SERIALIZERS],
     )
-    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked", "plain")}
+    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked", "plain", "hot")}
     calls = Calls(maps, int(origin), VALUES[values])
     one_line_at_a_time = threading.Lock()
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class WorkloadTest {
 
-    private static final String KEY = "k";
+    private static final String KEY = "k-0";
     private static final Duration TTL = Duration.ofSeconds(5);
 
     /** One key that nobody else uses. */
@@ -59,6 +59,8 @@ final class WorkloadTest {
                 boolean same = Objects.equals(value, replace.expected());
                 value = same ? replace.value() : value;
                 return new Action.ReplaceIfSame(replace.expected(), replace.value(), same);
+            } else if (!(asked instanceof Action.Increment)) {
+                return asked;
             }
             value = Long.toString(value == null ? 1 : Long.parseLong(value) + 1);
             return new Action.Increment(Long.parseLong(value));
