@@ -76,6 +76,7 @@ shards:
 # Changes that make Hazelcast faster (docs/guides/stock-member.md). Set one to false if you suspect it of a fault. No promise depends on them.
 # speed-ups:
 #   stacked-stores: true
+#   stacked-put-all: true
 #   early-loads: true
 #   direct-hits: true
 #   shared-commits: true

@@ -81,9 +81,22 @@ public final class Lane<T extends Pending> implements AutoCloseable {
     public boolean offer(T operation) {
         boolean queued = queue.offer(operation, !isOnItsThread());
         if (queued) {
+            if (isOnItsThread() && stack.isRunning() && !inBatch) {
+                joinStack(operation);
+            }
             came(operation.isOneOfMany());
         }
         return queued;
+    }
+
+    /** A store may offer several rows before it awaits the first. The lane's thread will wait for each, so none may go to a side lane. */
+    private void joinStack(T operation) {
+        operation.givesUpOnItsLane();
+        Pending urgent = mostUrgent;
+        if (urgent == null || operation.isMoreUrgentThan(urgent)) {
+            mostUrgent = operation;
+        }
+        stack.offered(operation.bytes());
     }
 
     /** Queues all, or none where they wouldn't all be in the next batch. */
@@ -99,7 +112,7 @@ public final class Lane<T extends Pending> implements AutoCloseable {
      * Has an operation begun by the lane's own thread, together with others, when the next batch gathers. False, and nothing
      * is done, where those that the lane has begun still wait: this one would wait with them.
      *
-     * @param operation offers one thing at most, and awaits it
+     * @param operation offers a few rows, and then awaits every one of them
      * @param oneOfMany whether its call has more of them, which come by themselves
      * @param alone asked then: whether it must begin without others
      */
@@ -221,17 +234,13 @@ public final class Lane<T extends Pending> implements AutoCloseable {
 
     private void workUntilDone(T operation) {
         Thread.interrupted(); // nobody interrupts a lane, and its connections would fail
-        operation.givesUpOnItsLane();
-        Pending urgent = mostUrgent;
-        if (urgent == null || operation.isMoreUrgentThan(urgent)) {
-            mostUrgent = operation;
-        }
-        stack.beforeWaiting(operation.bytes());
-        while (operation.wanted()) {
+        stack.beforeWaiting();
+        for (int tries = 1; operation.wanted(); tries++) {
             if (!work()) {
                 LockSupport.parkNanos(this, NOTHING_TO_DO_NANOS); // what was to be done failed in an unforeseen way
             }
-            held = operation.wanted();
+            // A row that has only missed a full batch is in the next one.
+            held = operation.wanted() && (postponed || tries > 1);
             if (held) {
                 waitingStores.beginAlone();
             }

@@ -128,6 +128,10 @@ public abstract sealed class Pending permits PendingWrite, PendingLoad {
         }
     }
 
+    final void keepsDeadlineOf(Pending earlier) {
+        deadlineNanos = earlier.deadlineNanos;
+    }
+
     /** Its batch has failed. The error may be about another caller's row, so it does not become this one's last failure. */
     final void setBack(Setback ofBatch, SQLException neutral) {
         setback = ofBatch;

@@ -126,7 +126,7 @@ public final class ShardLanes implements AutoCloseable {
      * Has a store begun by the write lane's own thread, together with those of its batch. False, and nothing is done, where it had
      * better begin at once: if its partition makes it wait, and the others would wait with it, or if they wait already.
      *
-     * @param store submits one write at most, and awaits it
+     * @param store submits a few writes, and then awaits every one of them
      * @param oneOfMany whether others of its call come at the same time
      */
     public boolean begin(Runnable store, int partition, boolean oneOfMany) {
@@ -158,6 +158,16 @@ public final class ShardLanes implements AutoCloseable {
         }
         writesAside.resume(write);
         offer(writes, write, "write.queue-limit");
+    }
+
+    /** Returns what to submit after a write has met a {@link BeginAgainException}. It has the same row, attempt and deadline. */
+    public static PendingWrite successorOf(PendingWrite write) {
+        PendingWrite successor = new PendingWrite(write.row(), write.timeout());
+        successor.keepsDeadlineOf(write);
+        if (write.mayRepeatAStore()) {
+            successor.mayBeMigrationRetry();
+        }
+        return successor;
     }
 
     /** As {@link #submit(PendingWrite)}. */

@@ -20,15 +20,18 @@ final class StoreStack {
     private static final Logger log = LoggerFactory.getLogger(StoreStack.class);
 
     private final WaitingStores waiting;
-    private final int deepest;
+    private final int batchLimit;
     private int height;
+    private int rows;
+    private int rowsOfInnermost;
+    private int rowsOfLargest;
     private long bytes;
     private boolean complete;
 
-    /** @param most stores in a batch */
-    StoreStack(WaitingStores waiting, int most) {
+    /** @param batchLimit rows in a batch */
+    StoreStack(WaitingStores waiting, int batchLimit) {
         this.waiting = waiting;
-        this.deepest = Math.min(DEEPEST, most);
+        this.batchLimit = batchLimit;
     }
 
     /**
@@ -37,31 +40,53 @@ final class StoreStack {
      * @return how many stores it was
      */
     int run() {
-        height = 0;
+        rows = 0;
+        rowsOfLargest = 0;
         bytes = 0;
         complete = false;
-        beginOthers();
-        return height;
+        try {
+            beginOthers();
+            return height;
+        } finally {
+            height = 0;
+        }
+    }
+
+    boolean isRunning() {
+        return height > 0;
     }
 
     /**
-     * A store of this stack is about to wait: the others begin.
+     * A store of this stack has queued a row.
      *
      * @param weight what it weighs in a batch, in bytes
      */
-    void beforeWaiting(int weight) {
+    void offered(int weight) {
+        rows++;
+        rowsOfInnermost++;
+        rowsOfLargest = Math.max(rowsOfLargest, rowsOfInnermost);
         bytes += weight;
+    }
+
+    /** A store of this stack is about to wait: the others begin. */
+    void beforeWaiting() {
         beginOthers();
+    }
+
+    /** Expects the next store to be as large as the largest so far. If it is larger, its last rows may take a further batch. */
+    private boolean hasRoom() {
+        return height < DEEPEST && rows + rowsOfLargest <= batchLimit && bytes < LaneQueue.BATCH_BYTES;
     }
 
     /** Once one has waited, those around it begin no more: the batch that it was in has been written. */
     private void beginOthers() {
         while (!complete) {
-            Runnable store = height < deepest && bytes < LaneQueue.BATCH_BYTES ? waiting.pollReady() : null;
+            Runnable store = hasRoom() ? waiting.pollReady() : null;
             if (store == null) {
                 complete = true;
             } else {
                 height++;
+                rowsOfInnermost = 0;
                 begin(store);
             }
         }

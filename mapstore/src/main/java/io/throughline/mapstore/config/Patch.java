@@ -143,6 +143,12 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Runs the stores of a batch on the write lane's own thread.",
             "Each store waits on a thread of its own."),
+    STACKED_PUT_ALL(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Runs a putAll on the write lane's own thread also where it has several entries in a partition."
+                    + " It needs stacked-stores and shared-commits.",
+            "Each such partition waits on a thread of its own, and the call takes more commits."),
     EARLY_LOADS(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,

@@ -80,6 +80,7 @@ public final class Patches implements AutoCloseable {
         Patch.DUPLICATE_RETRIES,
         Patch.BULK_WRITE_FAILURES,
         Patch.STACKED_STORES,
+        Patch.STACKED_PUT_ALL,
         Patch.EARLY_LOADS,
         Patch.SHARED_COMMITS
     };
@@ -197,6 +198,14 @@ public final class Patches implements AutoCloseable {
                 () -> GridOperations.putInto(hooks(), engine, config, counts, directHits), OF_MAP_OPERATIONS);
         if (!hasRecordStores) {
             refuseMapsThatNeedPatches("this Hazelcast differs from 5.7.0");
+        }
+        for (Patch needed : List.of(Patch.STACKED_STORES, Patch.SHARED_COMMITS)) {
+            if (states.isSwitchedOff(needed)) {
+                states.mark(
+                        State.SWITCHED_OFF,
+                        "it needs " + needed.key() + ", which is switched off",
+                        Patch.STACKED_PUT_ALL);
+            }
         }
         EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
         states.install(

@@ -1,7 +1,6 @@
 package io.throughline.mapstore.hazelcast;
 
 import com.hazelcast.internal.util.executor.ManagedExecutorService;
-import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.DeleteOpSteps;
 import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
@@ -28,6 +27,7 @@ import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.hazelcast.speedup.StackedPutAll;
 import io.throughline.mapstore.hazelcast.speedup.StackedStore;
 import java.lang.invoke.VarHandle;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ import java.util.function.Predicate;
  *
  * <ol>
  *   <li>{@link #execute} gets the put's store from the partition thread. A single store or delete that needs no load goes to the write lane
- *       of its shard ({@link ShardLanes#begin}). So does a putAll that has one entry in the partition. Everything else goes to the pool,
+ *       of its shard ({@link ShardLanes#begin}). So does a putAll that has few entries in the partition. Everything else goes to the pool,
  *       whose threads start at step 4 and simply wait in step 5.
  *   <li>The store waits as an object, without a thread, until the lane is about to gather a batch ({@code WaitingStores}).
  *   <li>The lane's own thread begins the store ({@code StoreStack}).
@@ -55,7 +55,7 @@ import java.util.function.Predicate;
  *       and answers. These messages share their socket writes ({@code WriteCoalescer}).
  * </ol>
  *
- * <p>Cache misses go to {@link EarlyLoads}. Two corrections apply here even if both speed-ups are switched off: {@link ConcurrentRetries},
+ * <p>Cache misses go to {@link EarlyLoads}. Two corrections apply here even if the speed-ups are switched off: {@link ConcurrentRetries},
  * and the steps {@link PutAllTogether} and {@link ChangesTogether}. Thread-safe.
  */
 public final class StackingExecutor extends AbstractExecutorService implements ManagedExecutorService {
@@ -75,6 +75,7 @@ public final class StackingExecutor extends AbstractExecutorService implements M
     private final EarlyLoads earlyLoads;
     private final boolean loadsEarly;
     private final boolean stacks;
+    private final boolean stacksSeveral;
     private final VarHandle supplierOfRunner;
     private final ConcurrentRetries concurrentRetries;
     private final Map<Step<?>, IMapOpStep> stepsOfMany = new HashMap<>();
@@ -92,6 +93,7 @@ public final class StackingExecutor extends AbstractExecutorService implements M
         this.earlyLoads = earlyLoads;
         this.loadsEarly = !states.isSwitchedOff(Patch.EARLY_LOADS);
         this.stacks = !states.isSwitchedOff(Patch.STACKED_STORES);
+        this.stacksSeveral = !states.isSwitchedOff(Patch.STACKED_PUT_ALL);
         this.supplierOfRunner = PrivateFields.handle(StepRunner.class, "stepSupplier", StepSupplier.class);
         StepFields.link();
         this.concurrentRetries = new ConcurrentRetries(supplierOfRunner);
@@ -112,6 +114,7 @@ public final class StackingExecutor extends AbstractExecutorService implements M
             PatchStates states)
             throws ReflectiveOperationException {
         ManagedExecutorService pool = pools.getExecutor(StorePool.NAME);
+        NodeHooks.replacePool(pools, StackedPutAll.POOL, pool);
         NodeHooks.replacePool(pools, StorePool.NAME, new StackingExecutor(pool, mapLanes, maps, earlyLoads, states));
     }
 
@@ -146,10 +149,10 @@ public final class StackingExecutor extends AbstractExecutorService implements M
             return true;
         }
         boolean oneOfMany = step == PutAllOpSteps.STORE_ALL;
-        if (oneOfMany ? !isOneThatIsReadAtOnce(state) : !isSingleThatIsReadAtOnce(step, state)) {
+        if (oneOfMany ? !StackedPutAll.takes(state, stacksSeveral) : !isSingleThatIsReadAtOnce(step, state)) {
             return true;
         }
-        replaceStep(supplier, new StackedStore(ours == null ? (IMapOpStep) step : ours));
+        replaceStep(supplier, oneOfMany ? new StackedPutAll() : new StackedStore((IMapOpStep) step));
         return !begins(runner, oneOfMany);
     }
 
@@ -164,12 +167,6 @@ public final class StackingExecutor extends AbstractExecutorService implements M
 
     private static boolean isSingleThatIsReadAtOnce(Step<?> step, State state) {
         return SINGLE_STORES.contains(step) && InputCheck.hasOwnTypes(state.getKey(), state.getNewValue(), state);
-    }
-
-    /** Of a putAll, most partitions have one entry. Several are written in parts, which takes a thread. */
-    private static boolean isOneThatIsReadAtOnce(State state) {
-        MapEntries entries = state.getMapEntries();
-        return entries.size() == 1 && InputCheck.hasOwnTypes(entries.getKey(0), entries.getValue(0), state);
     }
 
     private boolean begins(StepRunner runner, boolean oneOfMany) {

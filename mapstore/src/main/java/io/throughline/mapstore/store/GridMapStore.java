@@ -204,17 +204,37 @@ public final class GridMapStore
      */
     @Override
     public void storeAll(Map<Object, @Nullable Object> entries) {
-        storeAllAndKeep(entries);
+        storeAllAndKeep(entries, Conditions.NONE);
     }
 
     @Override
-    public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries) {
-        return storeAllAndKeep(entries, Conditions.NONE);
+    public StoreArguments.BulkStore beginStoreAll(Map<Object, @Nullable Object> entries) {
+        Map<Object, Object> rows = new HashMap<>();
+        WritesTogether<PendingWrite> writes = sendAll(entries, Conditions.NONE, rows);
+        return new StoreArguments.BulkStore() {
+            @Override
+            public Map<Object, Object> await() {
+                writes.end(map().table().keyType()::print);
+                return rows;
+            }
+
+            @Override
+            public void resume() {
+                writes.resume(ShardLanes::successorOf);
+            }
+        };
     }
 
     @Override
     public Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions) {
         Map<Object, Object> rows = new HashMap<>();
+        sendAll(entries, conditions, rows).end(map().table().keyType()::print);
+        return rows;
+    }
+
+    /** @param rows collects the rows that are read back */
+    private WritesTogether<PendingWrite> sendAll(
+            Map<Object, @Nullable Object> entries, Conditions conditions, Map<Object, Object> rows) {
         Set<Object> changed = conditions.changed();
         boolean alone = entries.size() == 1 && !conditions.equals(Conditions.NONE);
         WritesTogether<PendingWrite> writes = together(
@@ -234,8 +254,7 @@ public final class GridMapStore
         if (changed != null) {
             writes.leftAlone(changed);
         }
-        writes.end(map().table().keyType()::print);
-        return rows;
+        return writes;
     }
 
     private WritesTogether<PendingWrite> together(

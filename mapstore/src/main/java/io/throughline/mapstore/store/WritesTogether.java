@@ -1,6 +1,7 @@
 package io.throughline.mapstore.store;
 
 import com.hazelcast.spi.exception.RetryableException;
+import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.internal.KeyOutcomes;
 import io.throughline.mapstore.row.RowOperation;
 import java.util.ArrayList;
@@ -13,10 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes of one call, sent without waiting for each, so that they share commits. After the first that fails none is sent any more.
- * For one thread, once.
+ * On a lane's own thread, the writes that would have to wait are put aside until {@link #resume}. For one thread at a time.
  *
  * @param <W> a write that is under way
  */
@@ -38,6 +41,8 @@ final class WritesTogether<W> {
     private final List<Object> written = new ArrayList<>();
     private final List<Object> unsent = new ArrayList<>();
     private final Map<Object, RuntimeException> failures = new LinkedHashMap<>();
+    private final Map<Object, W> putAside = new LinkedHashMap<>();
+    private @Nullable BeginAgainException leavesLane;
 
     /**
      * @param await evicts by itself what may be written or not
@@ -67,23 +72,57 @@ final class WritesTogether<W> {
             return;
         }
         try {
-            W next = write.get();
-            send.accept(next);
-            underWay.put(key, next);
-            bytes += weigh.applyAsLong(next);
+            send(key, write.get());
         } catch (RuntimeException refused) {
             failures.put(key, refused);
         }
+    }
+
+    private void send(Object key, W write) {
+        try {
+            send.accept(write);
+            underWay.put(key, write);
+            bytes += weigh.applyAsLong(write);
+        } catch (BeginAgainException noRoom) {
+            putAside(key, write, noRoom);
+        }
+    }
+
+    private void putAside(Object key, W write, BeginAgainException reason) {
+        putAside.put(key, write);
+        leavesLane = reason;
+    }
+
+    /**
+     * Sends what was put aside, on a thread that may wait. It does so even after a failure, because such a write may have lost an
+     * answer, and must not be reported as not stored.
+     */
+    void resume(UnaryOperator<W> successor) {
+        Map<Object, W> left = new LinkedHashMap<>(putAside);
+        putAside.clear();
+        leavesLane = null;
+        left.forEach((key, write) -> {
+            try {
+                send(key, successor.apply(write));
+            } catch (RuntimeException notSent) {
+                evict.accept(key);
+                failures.put(key, notSent);
+            }
+        });
     }
 
     /**
      * Returns when all are written.
      *
      * @param print prints a key for an error
+     * @throws BeginAgainException if some were put aside. None is under way then, and the others keep their outcomes.
      * @throws RuntimeException if one is not, with a message that is true of all of them
      */
     void end(Function<Object, String> print) {
         awaitAll();
+        if (leavesLane != null) {
+            throw leavesLane;
+        }
         if (!failures.isEmpty()) {
             written.forEach(evict);
             throw error(print.andThen(RowOperation::shown));
@@ -102,6 +141,8 @@ final class WritesTogether<W> {
             try {
                 await.accept(write, key);
                 written.add(key);
+            } catch (BeginAgainException needsSideLane) {
+                putAside(key, write, needsSideLane);
             } catch (RuntimeException notWritten) {
                 failures.put(key, notWritten);
             }

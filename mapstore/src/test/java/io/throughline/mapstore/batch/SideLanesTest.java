@@ -87,6 +87,17 @@ class SideLanesTest {
     }
 
     @Test
+    void a_successor_keeps_the_deadline_and_the_doubt_about_an_earlier_owner() {
+        PendingWrite stacked = write("key");
+        stacked.mayBeMigrationRetry();
+
+        PendingWrite successor = ShardLanes.successorOf(stacked);
+
+        assertThat(successor.deadlineNanos()).isEqualTo(stacked.deadlineNanos());
+        assertThat(successor.neverSent()).isInstanceOf(UnknownOutcomeException.class);
+    }
+
+    @Test
     void two_harmful_rows_make_their_table_a_suspect_for_a_while() {
         AtomicLong now = new AtomicLong();
         Suspects suspects = new Suspects(now::get);

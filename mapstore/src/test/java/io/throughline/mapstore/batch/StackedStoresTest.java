@@ -169,6 +169,42 @@ class StackedStoresTest {
         assertThat(batches).extracting(List::size).containsExactly(1, 100, 50);
     }
 
+    private void beginWithRows(String name, int rows) {
+        Runnable store = () -> {
+            threadsOfStores.put(name, Thread.currentThread());
+            List<PendingWrite> writes = keys(rows).stream()
+                    .map(key -> RowAddress.of(Verb.PUT, KV, name + key, 7, "shard-1"))
+                    .map(row -> new PendingWrite(new RowWrite(row, new ColumnValue("v", 1), null), LONG))
+                    .toList();
+            writes.forEach(lane::offer);
+            assertThat(writes).allMatch(Pending::isOnItsLane);
+            writes.forEach(lane::await);
+            ended.add(name);
+        };
+        assertThat(lane.begin(store, true, () -> false)).isTrue();
+    }
+
+    @Test
+    void a_stack_counts_the_rows_of_its_stores() {
+        keys(5).forEach(name -> beginWithRows(name, 30));
+        mayEnd.release(1_000);
+
+        await().atMost(LONG).until(() -> ended.containsAll(keys(5)));
+        assertThat(batches).extracting(List::size).containsExactly(1, 90, 60);
+    }
+
+    @Test
+    void rows_that_miss_a_full_batch_send_no_waiting_store_to_the_pool() {
+        beginLater(keys(90), LONG);
+        beginWithRows("large", 30);
+        beginWithRows("next", 2);
+        mayEnd.release(1_000);
+
+        await().atMost(LONG).until(() -> ended.containsAll(List.of("large", "next")));
+        assertThat(batches).extracting(List::size).containsExactly(1, 100, 20, 2);
+        isBegunByTheLane("next");
+    }
+
     /** A store that its lane doesn't begin has no timeout that runs. */
     @Test
     void stores_that_a_hanging_lane_does_not_begin_get_threads_and_so_a_timeout() {

@@ -168,6 +168,7 @@ class SpeedUpsOffTest {
         String hot = grid.keyOn(grid.member(0), "shard-2");
         return switch (speedUp) {
             case STACKED_STORES -> stacksStores(grid, kv);
+            case STACKED_PUT_ALL -> stacksPutAll(grid, kv);
             case EARLY_LOADS -> loadsWithoutThreads(grid, kv);
             case DIRECT_HITS -> answersHitBeforeStore(grid, kv);
             case SHARED_COMMITS -> sharesCommits(grid, kv);
@@ -206,6 +207,14 @@ class SpeedUpsOffTest {
                 .toList()
                 .forEach(sent -> sent.toCompletableFuture().join());
         return grid.combinedWrites() > before;
+    }
+
+    private static boolean stacksPutAll(EmbeddedGrid grid, IMap<String, String> kv) {
+        Map<String, String> entries =
+                keysOfOnePartition(grid, 3).stream().collect(Collectors.toMap(key -> key, key -> "v"));
+        long before = poolTasks(grid);
+        IntStream.range(0, 20).forEach(number -> kv.putAll(entries));
+        return poolTasks(grid) - before < 10;
     }
 
     private static boolean loadsWithoutThreads(EmbeddedGrid grid, IMap<String, String> kv) {

@@ -47,7 +47,7 @@ public enum PutAllTogether implements IMapOpStep {
 
         @Override
         public void runStep(State state) {
-            state.setResult(store(state));
+            begin(state).await(state);
         }
 
         @Override
@@ -59,15 +59,35 @@ public enum PutAllTogether implements IMapOpStep {
     public static final Map<Step<?>, PutAllTogether> IN_PLACE_OF =
             Map.of(PutAllOpSteps.LOAD_ALL, LOAD_ALL, PutAllOpSteps.STORE_ALL, STORE_ALL);
 
-    /** What goes to memory: of an attempt, the plain value that came out of its envelope. */
-    private static Map<Data, Object> store(State state) {
+    /**
+     * A partition's entries on their way to the shard.
+     *
+     * @param kept what goes to memory: of an attempt, the plain value that came out of its envelope
+     */
+    public record Part(StoreArguments arguments, StoreArguments.BulkStore writes, Map<Data, Object> kept) {
+
+        /** Waits for the writes, and leaves their values for the next step. */
+        public void await(State state) {
+            Map<Object, Object> rows = writes.await();
+            if (!rows.isEmpty()) {
+                kept.replaceAll((key, value) -> rows.get(arguments.key(key)));
+            }
+            state.setResult(kept);
+        }
+    }
+
+    /** Returns the entries that are about to be stored, as interceptors have left them. */
+    @SuppressWarnings("unchecked") // PutAllOpSteps keeps them there.
+    public static Map<Data, Object> entriesOf(State state) {
+        return (Map<Data, Object>) state.getResult();
+    }
+
+    public static Part begin(State state) {
         MapContainer map = state.getRecordStore().getMapContainer();
         StoreArguments arguments = StoreArguments.of(map);
-        @SuppressWarnings("unchecked")
-        Map<Data, Object> entries = (Map<Data, Object>) state.getResult();
         Map<Data, Object> kept = new HashMap<>();
         Map<Object, @Nullable Object> stored = new LinkedHashMap<>();
-        entries.forEach((key, value) -> {
+        entriesOf(state).forEach((key, value) -> {
             Object object = arguments.value(value);
             kept.put(key, Serialization.forHazelcast(object));
             stored.put(
@@ -76,10 +96,6 @@ public enum PutAllTogether implements IMapOpStep {
                             ? records.forStore(object, Record.UNSET)
                             : object);
         });
-        Map<Object, Object> rows = arguments.store().storeAllAndKeep(stored);
-        if (!rows.isEmpty()) {
-            kept.replaceAll((key, value) -> rows.get(arguments.key(key)));
-        }
-        return kept;
+        return new Part(arguments, arguments.store().beginStoreAll(stored), kept);
     }
 }

@@ -34,6 +34,20 @@ public record StoreArguments(MapServiceContext service, Source store) {
         public static final Conditions NONE = new Conditions(key -> Fingerprint.ANY, null);
     }
 
+    /** The writes of one call in one partition, which have been sent. For one thread at a time. */
+    public interface BulkStore {
+
+        /**
+         * Returns the rows that were {@linkplain Source#readsBack read back}, by their keys.
+         *
+         * @throws io.throughline.mapstore.batch.BeginAgainException on a lane's own thread, if some writes have to wait elsewhere
+         */
+        Map<Object, Object> await();
+
+        /** Sends those writes again, and no others. To be called on a thread that may wait, before the next {@link #await}. */
+        void resume();
+    }
+
     /** A map store that may take serialized keys or values. */
     public interface Source {
 
@@ -59,12 +73,8 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Stores a value, and returns what memory has to hold for it. */
         Object storeAndKeep(Object key, Object value);
 
-        /**
-         * Stores values, and removes the keys that have null.
-         *
-         * @return the rows that were {@linkplain #readsBack read back}, by their keys
-         */
-        Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries);
+        /** Begins to store values, and to remove the keys that have null. */
+        BulkStore beginStoreAll(Map<Object, @Nullable Object> entries);
 
         /** Tells whether other programs write too, so that a write has to check in its row what it has read. */
         boolean hasOtherWriters();
@@ -75,7 +85,7 @@ public record StoreArguments(MapServiceContext service, Source store) {
         /** Loads rows, and returns an entry for every key. */
         Map<Object, ReadRow> read(Collection<Object> keys);
 
-        /** As {@link #storeAllAndKeep(Map)}, for the rows that meet their conditions. */
+        /** As {@link #beginStoreAll} and {@link BulkStore#await}, for the rows that meet their conditions. */
         Map<Object, Object> storeAllAndKeep(Map<Object, @Nullable Object> entries, Conditions conditions);
 
         /** Returns the value inside an {@link AttemptEnvelope}, and notes the attempt. Any other value is returned as it is. */

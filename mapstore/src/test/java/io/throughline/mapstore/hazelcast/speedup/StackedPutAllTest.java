@@ -1,0 +1,220 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.map.IMap;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.throughline.mapstore.PatchStatus.State;
+import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Batches and the queue are small here, so that some rows of a part are committed before others meet their trouble. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class StackedPutAllTest {
+
+    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final int PART = 12;
+
+    private static final String TRIGGER = """
+            CREATE TABLE kv.seen (key text, value text);
+            CREATE FUNCTION kv.see() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
+            BEGIN
+                CASE NEW.value
+                    WHEN 'bad' THEN RAISE check_violation;
+                    WHEN 'slow' THEN PERFORM pg_sleep(0.3);
+                    WHEN 'fatal' THEN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(1);
+                    ELSE NULL;
+                END CASE;
+                INSERT INTO kv.seen VALUES (NEW.key, NEW.value);
+                RETURN NULL;
+            END $$;
+            CREATE TRIGGER see AFTER INSERT OR UPDATE ON kv.entries FOR EACH ROW EXECUTE FUNCTION kv.see()
+            """;
+
+    private EmbeddedGrid grid;
+    private IMap<String, Object> kv;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        grid = EmbeddedGrid.start(
+                database, 1, yaml -> yaml + "write: {batch-limit: 4, queue-limit: 32, timeout: 60s}\n");
+        kv = grid.member(0).getMap("kv");
+        kv.get("assigns the partitions");
+        database.execute(SHARD, TRIGGER);
+    }
+
+    @AfterAll
+    void stop() {
+        grid.close();
+    }
+
+    private List<String> keysIn(int partition, String prefix, int count) {
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> prefix + number)
+                .filter(key -> Partitions.of(grid.member(0), key) == partition)
+                .limit(count)
+                .toList();
+    }
+
+    private static Map<String, Object> entries(List<String> keys, Object value) {
+        Map<String, Object> entries = new HashMap<>();
+        keys.forEach(key -> entries.put(key, value));
+        return entries;
+    }
+
+    /** Returns a key for each time that the trigger has seen a new value committed. */
+    private List<String> written(List<String> keys) {
+        return grid.database().query(SHARD, "SELECT key FROM kv.seen WHERE value <> 'old'").stream()
+                .filter(keys::contains)
+                .toList();
+    }
+
+    /** The lane counts a stack when it has ended. */
+    private long stacks(String shard) {
+        DistributionSummary stacks = grid.meters()
+                .get("throughline.stores.stacked")
+                .tag("shard", shard)
+                .summary();
+        return stacks.count();
+    }
+
+    @Test
+    void a_locked_row_leaves_the_stack_and_no_row_is_written_twice() throws Exception {
+        List<String> keys = keysIn(0, "locked", PART);
+        kv.putAll(entries(keys, "old"));
+        try (Connection psql = grid.database().connect(SHARD);
+                Statement statement = psql.createStatement()) {
+            psql.setAutoCommit(false);
+            statement.execute("SELECT FROM kv.entries WHERE key = '" + keys.get(0) + "' FOR UPDATE");
+
+            CompletableFuture<Void> putAll =
+                    kv.putAllAsync(entries(keys, "new")).toCompletableFuture();
+
+            await().atMost(LONG).until(() -> written(keys).size() >= PART - 1);
+            long before = stacks(SHARD);
+            await().atMost(LONG).until(() -> {
+                kv.putAll(entries(keysIn(2, "beside", 3), "new"));
+                return stacks(SHARD) > before + 1;
+            });
+            assertThat(putAll).isNotDone();
+            psql.rollback();
+            putAll.join();
+        }
+        assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(kv.getAll(Set.copyOf(keys))).isEqualTo(entries(keys, "new"));
+    }
+
+    @Test
+    void a_slow_row_is_stored_once_like_the_others() {
+        List<String> keys = keysIn(4, "slow", PART);
+        Map<String, Object> entries = entries(keys, "new");
+        entries.put(keys.get(0), "slow");
+
+        kv.putAll(entries);
+
+        assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    @Test
+    void a_refused_row_is_named_and_the_stored_ones_leave_memory() {
+        List<String> keys = keysIn(6, "refused", PART);
+        keys.forEach(key -> kv.set(key, "old", 1, TimeUnit.HOURS));
+        Map<String, Object> entries = entries(keys, "new");
+        entries.put(keys.get(0), "bad");
+
+        assertThatThrownBy(() -> kv.putAll(entries))
+                .hasMessageContainingAll(
+                        "[UNKNOWN CALL_INCOMPLETE]", "Not stored: '" + keys.get(0) + "'. Unknown: none.");
+
+        assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys.subList(1, PART));
+        entries.put(keys.get(0), "old");
+        await().atMost(LONG).until(() -> kv.getAll(entries.keySet()).equals(entries));
+    }
+
+    @Test
+    void a_row_that_loses_its_answers_is_unknown() {
+        List<String> keys = keysIn(8, "lost", PART);
+        Map<String, Object> entries = entries(keys, "new");
+        entries.put(keys.get(0), "fatal");
+
+        assertThatThrownBy(() -> kv.putAll(entries))
+                .hasMessageContaining("Not stored: none. Unknown: '" + keys.get(0) + "'.");
+
+        assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys.subList(1, PART));
+    }
+
+    @Test
+    void parts_that_find_no_room_in_the_queue_wait_for_it_elsewhere() {
+        List<String> keys = IntStream.of(10, 12, 14)
+                .boxed()
+                .flatMap(partition -> keysIn(partition, "room", 32).stream())
+                .toList();
+
+        kv.putAll(entries(keys, "new"));
+
+        assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    /** Half of each part finds no room in the queue. */
+    @Test
+    void attempts_that_leave_the_stack_are_neither_repeated_nor_freed_of_their_deadlines() {
+        List<String> keys = keysIn(16, "attempt", 32);
+        long now = System.currentTimeMillis();
+
+        kv.putAll(entries(keys, new AttemptEnvelope(new Attempt(now + 55_000, 1), "new")));
+        assertThatThrownBy(() -> kv.putAll(entries(keys, new AttemptEnvelope(new Attempt(1, 2), "late"))))
+                .hasMessageContaining("ATTEMPT_OVERTAKEN");
+
+        assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(kv.getAll(Set.copyOf(keys))).isEqualTo(entries(keys, "new"));
+    }
+
+    @Test
+    void parts_with_too_many_entries_or_bytes_are_not_stacked() {
+        long before = stacks("shard-2");
+
+        kv.putAll(entries(keysIn(1, "many", 33), "new"));
+        kv.putAll(entries(keysIn(1, "large", 3), "v".repeat(100_000)));
+        kv.putAll(entries(keysIn(1, "many", 33), "newer"));
+
+        assertThat(stacks("shard-2")).isEqualTo(before);
+    }
+
+    @Test
+    void without_shared_commits_it_is_switched_off(GridDatabase database) {
+        try (EmbeddedGrid other =
+                EmbeddedGrid.start(database, 1, yaml -> "speed-ups: {shared-commits: false}\n" + yaml)) {
+            assertThat(Throughline.of(other.member(0)).orElseThrow().patches())
+                    .filteredOn(patch -> patch.name().equals("stacked-put-all"))
+                    .singleElement()
+                    .matches(patch -> patch.state() == State.SWITCHED_OFF
+                            && patch.reason().contains("shared-commits"));
+        }
+    }
+}
