@@ -145,6 +145,13 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         return Thread.currentThread() == thread;
     }
 
+    /** Ends the wait for more operations of a call with many keys. */
+    void allCame() {
+        if (waiting() > 0) {
+            came(false);
+        }
+    }
+
     private void came(boolean oneOfMany) {
         if (!oneOfMany) {
             loneCame = true;

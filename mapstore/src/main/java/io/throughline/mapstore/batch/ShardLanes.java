@@ -184,6 +184,11 @@ public final class ShardLanes implements AutoCloseable {
         return loadLane().offerAll(together);
     }
 
+    /** Tells the load lanes that a call with many keys has queued its last load. */
+    public void allLoadsCame() {
+        loads.forEach(Lane::allCame);
+    }
+
     private void attachClaim(PendingLoad load) {
         load.belongsTo(budget.claimOf(load.table().map(), load.partition()));
     }

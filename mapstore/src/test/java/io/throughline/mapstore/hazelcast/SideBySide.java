@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lets a load with something and the same load without it take turns, so that both meet the same compiled code and the same noise. */
-final class SideBySide {
+public final class SideBySide {
 
     private static final int ROUNDS = Integer.getInteger("rounds", 10);
     private static final long TURN_MILLIS = Long.getLong("turnMillis", 1_000);
@@ -41,10 +41,10 @@ final class SideBySide {
     private static final double WARM_BELOW_PERCENT = 5;
 
     /** @param entries that each call reads or writes */
-    record Workload(int callers, int entries, Function<IMap<String, String>, CompletionStage<?>> call) {}
+    public record Workload(int callers, int entries, Function<IMap<String, String>, CompletionStage<?>> call) {}
 
     /** CPU time and allocated bytes are for one entry, and include the client's. */
-    record Turn(double perSecond, double cpuMicros, double allocatedBytes, double p50Millis, double p99Millis) {}
+    public record Turn(double perSecond, double cpuMicros, double allocatedBytes, double p50Millis, double p99Millis) {}
 
     /** The JVM reports the compilers' elapsed time, so their share is overstated on a busy machine. */
     private record Clocks(long compilingMillis, long cpuNanos) {
@@ -65,7 +65,7 @@ final class SideBySide {
     private SideBySide() {}
 
     /** Prints the medians of both sides, and the median and spread of their ratios. {@code -Drounds} sets the number of turns. */
-    static void compare(String name, Callable<Turn> on, Callable<Turn> off) throws Exception {
+    public static void compare(String name, Callable<Turn> on, Callable<Turn> off) throws Exception {
         List<Turn> with = new ArrayList<>();
         List<Turn> without = new ArrayList<>();
         warmUp(name, on, off);
@@ -149,7 +149,7 @@ final class SideBySide {
     }
 
     /** A grid of three members, and a client of it. */
-    static final class Side implements AutoCloseable {
+    public static final class Side implements AutoCloseable {
 
         private final EmbeddedGrid grid;
         private final HazelcastInstance client;
@@ -158,7 +158,7 @@ final class SideBySide {
         private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         private volatile boolean calling;
 
-        Side(GridDatabase database, UnaryOperator<String> settings) {
+        public Side(GridDatabase database, UnaryOperator<String> settings) {
             this.grid = EmbeddedGrid.start(database, 3, settings, Side::configure);
             grid.kv().get("assigns the partitions");
             grid.awaitSafe();
@@ -172,11 +172,15 @@ final class SideBySide {
             this.client = HazelcastClient.newHazelcastClient(config);
         }
 
-        IMap<String, String> map(String name) {
+        public IMap<String, String> map(String name) {
             return client.getMap(name);
         }
 
-        void dropCopies(String map) {
+        public HazelcastInstance client() {
+            return client;
+        }
+
+        public void dropCopies(String map) {
             new MemberMaps(MemberInternals.of(grid.member(0))).dropCopies(map);
         }
 
@@ -196,7 +200,7 @@ final class SideBySide {
         }
 
         /** @param migrates whether the turn lasts while a member gives its partitions away and gets them back */
-        Turn takeTurn(String name, Workload workload, boolean migrates) throws InterruptedException {
+        public Turn takeTurn(String name, Workload workload, boolean migrates) throws InterruptedException {
             IMap<String, String> map = map(name);
             latencies.clear();
             Map<Long, Long> allocatedBefore = allocatedByThread();
