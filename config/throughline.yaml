@@ -79,6 +79,7 @@ shards:
 #   stacked-put-all: true
 #   early-loads: true
 #   direct-hits: true
+#   gathered-hits: true
 #   shared-commits: true
 #   combined-writes: true
 #   combined-processors: true

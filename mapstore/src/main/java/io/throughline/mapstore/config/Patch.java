@@ -159,6 +159,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Answers a get from memory at once.",
             "Such a get waits for the stores of other keys in its partition."),
+    GATHERED_HITS(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Answers the gets and getAlls of clients from memory without an operation.",
+            "Each get, and each partition of a getAll, runs as an operation."),
     SHARED_COMMITS(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,

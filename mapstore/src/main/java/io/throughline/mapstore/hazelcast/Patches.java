@@ -24,8 +24,10 @@ import io.throughline.mapstore.hazelcast.correction.PrematureDelete;
 import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.MapGets;
+import io.throughline.mapstore.hazelcast.shared.MemoryHits;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
+import io.throughline.mapstore.hazelcast.speedup.GatheredHits;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.List;
@@ -207,6 +209,7 @@ public final class Patches implements AutoCloseable {
                         Patch.STACKED_PUT_ALL);
             }
         }
+        gatherHits(new MemoryHits(engine, directHits), counts);
         EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
@@ -228,6 +231,12 @@ public final class Patches implements AutoCloseable {
         Thread watch = new Thread(() -> watch(lanes, earlyLoads), "throughline-stores");
         watch.setDaemon(true);
         watch.start();
+    }
+
+    /** The reads are gathered behind the heap's gates, and answered from our record stores. */
+    private void gatherHits(MemoryHits memory, GetCounts counts) {
+        install(Patch.GATHERED_HITS, hooks -> GatheredHits.putInto(hooks.messages(), engine, memory, counts));
+        states.missingWithout(Patch.GATHERED_HITS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
     }
 
     /** Tells whether the maps get our record stores, through which most features work. */

@@ -69,6 +69,15 @@ public final class Partitions {
                                 store -> store.getOffloadedOperations().size() + parked(owner)));
     }
 
+    /** Returns how many operations the member has run in a key's partition, for any map. */
+    public static long operationsRun(HazelcastInstance member, String key) {
+        return engine(member)
+                .getOperationService()
+                .getOperationExecutor()
+                .getPartitionOperationRunners()[of(member, key)]
+                .executedOperationsCount();
+    }
+
     private static int parked(HazelcastInstance member) {
         return ((OperationParkerImpl) engine(member).getOperationParker()).getTotalValidWaitingOperationCount();
     }

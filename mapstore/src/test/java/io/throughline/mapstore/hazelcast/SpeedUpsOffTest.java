@@ -171,6 +171,7 @@ class SpeedUpsOffTest {
             case STACKED_PUT_ALL -> stacksPutAll(grid, kv);
             case EARLY_LOADS -> loadsWithoutThreads(grid, kv);
             case DIRECT_HITS -> answersHitBeforeStore(grid, kv);
+            case GATHERED_HITS -> answersHitsWithoutOperations(grid, kv);
             case SHARED_COMMITS -> sharesCommits(grid, kv);
             case COMBINED_WRITES -> combines(grid, () -> kv.setAsync(hot, "v"));
             case COMBINED_PROCESSORS -> combines(grid, () -> kv.submitToKey(hot, entry -> entry.setValue("v")));
@@ -252,6 +253,14 @@ class SpeedUpsOffTest {
             assertThat(get.join()).isEqualTo("v");
             return answered;
         }
+    }
+
+    private static boolean answersHitsWithoutOperations(EmbeddedGrid grid, IMap<String, String> kv) {
+        String key = grid.keyOn(grid.member(0), SHARD);
+        kv.set(key, "v", 1, TimeUnit.MINUTES);
+        long before = Partitions.operationsRun(grid.member(0), key);
+        IntStream.range(0, CALLS).forEach(number -> kv.get(key));
+        return Partitions.operationsRun(grid.member(0), key) - before < CALLS;
     }
 
     private static boolean sharesCommits(EmbeddedGrid grid, IMap<String, String> kv) {

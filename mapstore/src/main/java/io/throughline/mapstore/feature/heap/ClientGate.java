@@ -11,13 +11,13 @@ import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.networking.HandlerStatus;
 import com.hazelcast.internal.networking.InboundHandler;
 import com.hazelcast.internal.server.ServerConnection;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.heap.Allowance;
 import io.throughline.mapstore.heap.Allowance.Decision;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
     private final ServerConnection connection;
     private final Outboxes.Outbox outbox;
     private final ClientMessageDecoder decoder;
-    private final Consumer<ClientMessage> clientEngine;
+    private final ClientMessages.Intake intake;
     private final OpenTransactions transactions;
     private final long largestRequest;
     private final AtomicBoolean asleep = new AtomicBoolean();
@@ -69,12 +69,17 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
     private int leftOfFrame;
     private boolean inLastFrame;
 
-    ClientGate(ClientGates gates, ServerConnection connection, Outboxes.Outbox outbox, ClientMessageDecoder decoder) {
+    ClientGate(
+            ClientGates gates,
+            ServerConnection connection,
+            Outboxes.Outbox outbox,
+            ClientMessageDecoder decoder,
+            ClientMessages.Intake intake) {
         this.gates = gates;
         this.connection = connection;
         this.outbox = outbox;
         this.decoder = decoder;
-        this.clientEngine = decoder.dst();
+        this.intake = intake;
         this.transactions = new OpenTransactions(gates.transactions());
         this.largestRequest = gates.limits().requests();
     }
@@ -110,6 +115,7 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
             return HandlerStatus.CLEAN;
         } finally {
             src.compact();
+            intake.flush();
             if (channel.isClosed()) {
                 giveAllBack();
             }
@@ -265,7 +271,7 @@ final class ClientGate extends InboundHandler<ByteBuffer, Void> {
         if (admitted != null) {
             message.setConnection(admitted);
         }
-        clientEngine.accept(message);
+        intake.accept(message);
         request = null;
     }
 

@@ -75,17 +75,17 @@ final class ClientGates {
      * Hazelcast has no hook for a client's connection. But it makes the task for a client's login on the thread that reads the
      * connection, between two messages, and that is a safe moment to put a gate in front of its decoder.
      */
-    ClientMessages.Link atLogin(Consumer<Throwable> whenBroken) {
+    ClientMessages.Link atLogin(ClientMessages messages, Consumer<Throwable> whenBroken) {
         return (message, connection, next) -> {
             MessageTask task = next.create(message, connection);
             if (task instanceof AuthenticationBaseMessageTask && connection instanceof TcpServerConnection tcp) {
-                putOn(tcp, whenBroken);
+                putOn(tcp, messages, whenBroken);
             }
             return task;
         };
     }
 
-    private void putOn(TcpServerConnection connection, Consumer<Throwable> whenBroken) {
+    private void putOn(TcpServerConnection connection, ClientMessages messages, Consumer<Throwable> whenBroken) {
         Channel channel = connection.getChannel();
         try {
             InboundHandler<?, ?> first = ((InboundHandler<?, ?>[])
@@ -93,7 +93,12 @@ final class ClientGates {
                     [0];
             if (!(first instanceof ClientGate)) {
                 ClientMessageDecoder decoder = (ClientMessageDecoder) first;
-                ClientGate gate = new ClientGate(this, connection, outboxes.open(connection, channel), decoder);
+                ClientGate gate = new ClientGate(
+                        this,
+                        connection,
+                        outboxes.open(connection, channel),
+                        decoder,
+                        messages.newIntake(decoder.dst()));
                 gate.takeOver(channel);
                 gates.add(gate);
             }

@@ -8,7 +8,10 @@ import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.nio.Connection;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +37,18 @@ public final class ClientMessages {
         WHOLE_MAP_CALLS
     }
 
-    /** One link of the chain. It must be thread-safe, and must not block. */
+    /** One link of the chain. It must be thread-safe, and must not block. If it replaces the task of a get or getAll, it is asked twice. */
     @FunctionalInterface
     public interface Link {
         /** @param next the rest of the chain, which a link that answers by itself need not call */
         MessageTask taskFor(ClientMessage message, Connection connection, MessageTaskFactory next);
+    }
+
+    /** Takes the messages of one connection, on the thread that reads it. It may hold them back until {@link #flush}. */
+    @FunctionalInterface
+    public interface Intake extends Consumer<ClientMessage> {
+        /** Must be called before the thread turns away from the connection. */
+        default void flush() {}
     }
 
     private static final String FACTORY = "messageTaskFactory";
@@ -46,6 +56,8 @@ public final class ClientMessages {
     private final Node node;
     private final NavigableMap<Stage, Link> links = new TreeMap<>();
     private @Nullable MessageTaskFactory hazelcasts;
+    private volatile @Nullable MessageTaskFactory wholeChain;
+    private volatile Function<Consumer<ClientMessage>, Intake> intakes = clientEngine -> clientEngine::accept;
 
     ClientMessages(Node node) {
         this.node = node;
@@ -67,6 +79,21 @@ public final class ClientMessages {
             chain = (message, connection) -> earlier.taskFor(message, connection, next);
         }
         PrivateFields.set(ClientEngineImpl.class, FACTORY, clients, chain);
+        wholeChain = chain;
+    }
+
+    /** Returns the task that Hazelcast would run for a message. The chain must have a link. */
+    public MessageTask taskFor(ClientMessage message) {
+        return Objects.requireNonNull(wholeChain).create(message, message.getConnection());
+    }
+
+    /** Sets what stands between the gate of each new connection and Hazelcast's client engine. */
+    public void takeInWith(Function<Consumer<ClientMessage>, Intake> factory) {
+        intakes = factory;
+    }
+
+    public Intake newIntake(Consumer<ClientMessage> clientEngine) {
+        return intakes.apply(clientEngine);
     }
 
     /** Wraps the factory that encodes every error for a client. */

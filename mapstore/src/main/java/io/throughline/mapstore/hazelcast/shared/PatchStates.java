@@ -89,6 +89,15 @@ public final class PatchStates {
         }
     }
 
+    /** If one of the needed patches is missing, the patch is missing for the same reason. */
+    public synchronized void missingWithout(Patch patch, Patch... needed) {
+        Arrays.stream(needed)
+                .map(this::status)
+                .filter(status -> status.state() == State.MISSING)
+                .findFirst()
+                .ifPresent(missing -> mark(State.MISSING, missing.reason(), patch));
+    }
+
     /** A patch that is switched off stays so. */
     public synchronized void mark(State state, String reason, Patch... patches) {
         Arrays.stream(patches).filter(patch -> !isSwitchedOff(patch)).forEach(patch -> set(patch, state, reason));
