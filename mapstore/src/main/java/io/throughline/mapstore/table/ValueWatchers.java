@@ -8,7 +8,8 @@ public final class ValueWatchers {
 
     /**
      * The query reads only catalogs, so it waits for no lock on the table. Foreign keys work by triggers. An index or a generated column can
-     * refuse a value as a constraint does. Of the plugins for logical decoding, only pgoutput goes by publications.
+     * refuse a value as a constraint does. Of the plugins for logical decoding, only pgoutput goes by publications. The column of
+     * {@code value-format: any} is a domain.
      */
     private static final String NONE = """
             SELECT count(*) FROM pg_class AS entries
@@ -19,8 +20,10 @@ public final class ValueWatchers {
                 SELECT FROM pg_constraint WHERE conrelid = entries.oid AND contype = 'c' AND (conkey <@ ARRAY(
                   SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE)
               AND NOT EXISTS (
-                SELECT FROM pg_attribute WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (
-                  attnotnull OR atttypid NOT IN ('text'::regtype, 'bytea'::regtype, 'json'::regtype))))
+                SELECT FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
+                WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (
+                  attnotnull OR typnotnull OR EXISTS (SELECT FROM pg_constraint WHERE contypid = atttypid)
+                  OR coalesce(nullif(typbasetype, 0), atttypid) NOT IN ('text'::regtype, 'bytea'::regtype, 'json'::regtype))))
               AND NOT EXISTS (SELECT FROM pg_publication WHERE puballtables)
               AND NOT EXISTS (SELECT FROM pg_publication_rel WHERE prrelid = entries.oid)
               AND NOT EXISTS (SELECT FROM pg_publication_namespace WHERE pnnspid = relnamespace)

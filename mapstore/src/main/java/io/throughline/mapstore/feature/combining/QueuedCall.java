@@ -16,6 +16,7 @@ import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.spi.exception.RetryableException;
+import com.hazelcast.spi.exception.RetryableHazelcastException;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import com.hazelcast.spi.impl.operationservice.impl.responses.CallTimeoutResponse;
@@ -82,7 +83,8 @@ final class QueuedCall {
         } catch (Throwable thrown) {
             fault = thrown;
         }
-        return sizeOf(output) + sizeOf(processed == null ? null : processed.getResult());
+        // A processor that writes nothing keeps its own deserialized copy of the input.
+        return processed == null ? sizeOf(output) : sizeOf(writes ? output : input) + sizeOf(processed.getResult());
     }
 
     private static long sizeOf(@Nullable Data bytes) {
@@ -115,6 +117,11 @@ final class QueuedCall {
         }
         if (isProcessor && !inputIsStored) {
             return failing(() -> refusals.answer(inputNotStored()));
+        }
+        boolean onlyReads = isProcessor ? !writes : isGet(operation);
+        if (onlyReads && row.isWritten() && source != null && !source.succeeded) {
+            // Memory lacks the input, so the next call could see an older value than this one.
+            return failing(() -> new RetryableHazelcastException("the write before this read was turned away"));
         }
         Throwable own = fault;
         if (own != null) {

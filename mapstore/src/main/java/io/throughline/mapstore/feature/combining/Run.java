@@ -1,6 +1,7 @@
 package io.throughline.mapstore.feature.combining;
 
 import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.SetOperation;
@@ -90,13 +91,17 @@ final class Run {
         return true;
     }
 
-    /** An attempt is not ordinary, because its row has to judge its deadline and remember its id. */
+    /**
+     * An attempt is not ordinary, because its row has to judge its deadline and remember its id. Nor is a processor that can call its map,
+     * because Hazelcast runs such a call at once, on memory that lacks the run's writes.
+     */
     private boolean isOrdinary(State call) {
         if (call.getNewValue() instanceof Data value
                 && (value.getType() == AttemptEnvelope.TYPE_ID || value.totalSize() > MOST_BYTES / 2)) {
             return false;
         }
         return !call.isEntryProcessorOffloadable()
+                && !(call.getEntryProcessor() instanceof HazelcastInstanceAware)
                 && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call)
                 && !core.member().engine().getOperationService().isCallTimedOut(call.getOperation());
     }

@@ -1,0 +1,301 @@
+package io.throughline.mapstore.feature.combining;
+
+import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.config.IndexType;
+import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
+import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.core.Offloadable;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
+import com.hazelcast.map.impl.operation.PutOperation;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import com.hazelcast.query.Predicates;
+import com.hazelcast.spi.impl.operationservice.OperationAccessor;
+import com.hazelcast.transaction.TransactionalMap;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Combined writes meet the other formats and features of a map. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CombiningWithFeaturesTest {
+
+    private static final String MAPS = """
+              objects: {key-format: any, value-format: any}
+              "app-*": {key-format: long, value-format: any, schema: app, refresh-ahead: 0.5}
+              tokens: {key-format: uuid, value-format: binary}
+            write: {timeout: 60s}
+            """;
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Semaphore GATE = new Semaphore(0);
+
+    /** Holds a partition's queue, so that the calls behind it form a run. */
+    private record Gate<K, V>() implements EntryProcessor<K, V, Boolean>, Offloadable {
+        @Override
+        public Boolean process(Map.Entry<K, V> entry) {
+            GATE.acquireUninterruptibly();
+            return true;
+        }
+
+        @Override
+        public String getExecutorName() {
+            return OFFLOADABLE_EXECUTOR;
+        }
+    }
+
+    private static final class ReadNeighbour implements EntryProcessor<String, String, String>, HazelcastInstanceAware {
+        private final String neighbour;
+        private transient @Nullable HazelcastInstance member;
+
+        ReadNeighbour(String neighbour) {
+            this.neighbour = neighbour;
+        }
+
+        @Override
+        public void setHazelcastInstance(HazelcastInstance instance) {
+            member = instance;
+        }
+
+        @Override
+        public String process(Map.Entry<String, String> entry) {
+            return Objects.requireNonNull(member).<String, String>getMap("kv").getOrDefault(neighbour, "");
+        }
+    }
+
+    private EmbeddedGrid grid;
+    private HazelcastInstance member;
+    private HazelcastInstance client;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS);
+        member = grid.member(0);
+        client = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("app-watched")));
+    }
+
+    @AfterAll
+    void stop() {
+        client.shutdown();
+        grid.close();
+    }
+
+    Stream<Arguments> formats() {
+        IntFunction<Object> compact = number ->
+                GenericRecordBuilder.compact("count").setInt32("number", number).build();
+        return Stream.of(
+                format("documents", "key", number -> new HazelcastJsonValue("[" + number + "]")),
+                format("tokens", new UUID(1, 2), number -> new byte[number]),
+                format("objects", compact.apply(7), compact),
+                format("app-counters", 7L, number -> (long) number));
+    }
+
+    private static Arguments format(String map, Object key, IntFunction<Object> values) {
+        return Arguments.of(map, key, values);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("formats")
+    void writes_combine_in_each_format(String name, Object key, IntFunction<Object> values) {
+        IMap<Object, Object> map = client.getMap(name);
+        awaitCombining(map, key, values.apply(0));
+
+        List<?> answers = answers(queued(
+                map,
+                key,
+                () -> List.of(
+                        map.putAsync(key, values.apply(1)),
+                        rewrite(map, key),
+                        map.putAsync(key, values.apply(2)),
+                        map.getAsync(key))));
+
+        assertThat(answers.toArray())
+                .isEqualTo(Stream.of(0, 1, 1, 2).map(values::apply).toArray());
+        map.evict(key);
+        assertThat(map.get(key)).isEqualTo(values.apply(2));
+    }
+
+    @Test
+    void an_index_a_query_cache_and_a_near_cache_end_with_the_last_value() {
+        IMap<Long, String> map = member.getMap("app-watched");
+        IMap<Long, String> near = client.getMap("app-watched");
+        map.addIndex(IndexType.HASH, "this");
+        QueryCache<Long, String> cache = near.getQueryCache("all", Predicates.alwaysTrue(), true);
+        awaitCombining(map, 1L, "x");
+        assertThat(near.get(1L)).isEqualTo("x");
+
+        answers(queued(
+                map,
+                1L,
+                () -> List.of(
+                        map.setAsync(1L, "a"),
+                        map.submitToKey(1L, entry -> entry.setValue(null)),
+                        map.submitToKey(1L, entry -> entry.setValue("b")),
+                        map.setAsync(1L, "c", 1, TimeUnit.MINUTES))));
+
+        assertThat(map.keySet(Predicates.in("this", "x", "a", "b"))).isEmpty();
+        assertThat(map.keySet(Predicates.equal("this", "c"))).containsExactly(1L);
+        await().atMost(PATIENCE).until(() -> "c".equals(cache.get(1L)) && "c".equals(near.get(1L)));
+    }
+
+    @Test
+    void no_increment_is_lost_between_merges_locks_transactions_and_evictions() throws Exception {
+        int rounds = 20;
+        IMap<Long, Long> map = member.getMap("app-sums");
+        awaitCombining(map, 1L, 0L);
+        Runnable merge = () -> map.merge(1L, 1L, Long::sum);
+        Runnable compute = () -> map.compute(1L, (key, sum) -> Objects.requireNonNull(sum) + 1);
+        Runnable processor = () -> map.executeOnKey(1L, entry -> entry.setValue(entry.getValue() + 1));
+        Runnable locked = () -> {
+            map.lock(1L);
+            map.set(1L, Objects.requireNonNull(map.get(1L)) + 1);
+            map.unlock(1L);
+            map.evict(1L);
+        };
+        Runnable transaction = () -> client.executeTransaction(context -> {
+            TransactionalMap<Long, Long> sums = context.getMap("app-sums");
+            return sums.put(1L, sums.getForUpdate(1L) + 1);
+        });
+
+        List<FutureTask<Boolean>> callers = Stream.of(
+                        merge, compute, processor, processor, processor, locked, transaction)
+                .map(increment -> Partitions.inBackground(() -> {
+                    Stream.generate(() -> increment).limit(rounds).forEach(Runnable::run);
+                    return true;
+                }))
+                .toList();
+        for (FutureTask<Boolean> caller : callers) {
+            caller.get(1, TimeUnit.MINUTES);
+        }
+
+        map.evict(1L);
+        assertThat(map.get(1L)).isEqualTo((long) rounds * callers.size());
+    }
+
+    @Test
+    void a_processor_that_calls_its_map_sees_the_writes_before_it() {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        String neighbour = Partitions.neighbourOf(member, key);
+        awaitCombining(kv, key, "x");
+        kv.set(neighbour, "old");
+
+        List<?> answers = answers(queued(
+                kv,
+                key,
+                () -> List.of(kv.putAsync(neighbour, "new"), kv.submitToKey(key, new ReadNeighbour(neighbour)))));
+
+        assertThat(answers).isEqualTo(List.of("old", "new"));
+    }
+
+    @Test
+    void no_get_shows_the_value_of_a_put_that_was_turned_away_while_memory_has_an_older_one() throws Exception {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        awaitCombining(kv, key, "x");
+        List<CompletionStage<?>> run;
+        CompletionStage<String> behind;
+        try (Connection holder = grid.database().connect(SHARD);
+                Statement lock = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            lock.execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR UPDATE");
+            run = queued(
+                    kv,
+                    key,
+                    () -> List.of(kv.setAsync(key, "a", 1, TimeUnit.MINUTES), kv.putAsync(key, "b"), kv.getAsync(key)));
+            Partitions.awaitOperations(member, key, run.size());
+            behind = kv.submitToKey(key, entry -> entry.setValue(entry.getValue() + "!"));
+            Partitions.onPartitionThread(member, key, store -> {
+                store.getOffloadedOperations().stream()
+                        .filter(PutOperation.class::isInstance)
+                        .forEach(put -> OperationAccessor.setInvocationTime(put, 1));
+                return true;
+            });
+        }
+
+        assertThat(answers(List.of(run.get(2), behind)))
+                .as("the get, and the processor behind it")
+                .isNotEqualTo(List.of("b", "a"));
+    }
+
+    @Test
+    void a_run_holds_only_one_copy_of_a_large_value_for_its_processors() {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        awaitCombining(kv, key, "x");
+        kv.set(key, "x".repeat(300_000));
+        double before = grid.combinedWrites();
+        String neighbour = Partitions.neighbourOf(member, key);
+
+        answers(queued(
+                kv,
+                key,
+                () -> List.of(
+                        kv.setAsync(neighbour, "a"),
+                        kv.submitToKey(key, entry -> entry.getValue().length()),
+                        kv.setAsync(neighbour, "b"))));
+
+        assertThat(grid.combinedWrites()).as("the run ends after the processor").isEqualTo(before);
+    }
+
+    /** A member combines only after it has looked for the table's triggers. */
+    private <K, V> void awaitCombining(IMap<K, V> map, K key, V value) {
+        double before = grid.combinedWrites();
+        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> {
+            answers(queued(map, key, () -> List.of(map.setAsync(key, value), rewrite(map, key))));
+            return grid.combinedWrites() > before;
+        });
+    }
+
+    private static <K, V> CompletionStage<V> rewrite(IMap<K, V> map, K key) {
+        return map.submitToKey(key, entry -> entry.setValue(entry.getValue()));
+    }
+
+    private static <K, V> List<CompletionStage<?>> queued(
+            IMap<K, V> map, K key, Supplier<List<CompletionStage<?>>> send) {
+        map.submitToKey(key, new Gate<>());
+        List<CompletionStage<?>> calls = send.get();
+        // This call does not wait in the queue, and arrives after the others.
+        map.isLocked(key);
+        GATE.release();
+        return calls;
+    }
+
+    private static List<?> answers(List<CompletionStage<?>> calls) {
+        return calls.stream()
+                .map(call -> call.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS))
+                .map(CompletableFuture::join)
+                .toList();
+    }
+}
