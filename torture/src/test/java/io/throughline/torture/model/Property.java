@@ -8,7 +8,12 @@ public enum Property {
     REFUSED_IS_NEVER_STORED("what was refused is never stored"),
     DURABLE("what is acknowledged is on the row"),
     BOUNDED_STALENESS("no read returns a value that was replaced more than one time to live earlier"),
-    NEVER_PROLONGED("no entry is served that is older than the time to live");
+    NEVER_PROLONGED("no entry is served that is older than the time to live"),
+    ONE_AT_A_TIME("the answers are those of a map that takes the calls one at a time"),
+    PROCESSED_ONCE("an entry processor runs once for each delivery, and is stored at most once"),
+    OWN_REFUSAL("no put is refused for the value of another call"),
+    EVERY_VALUE_SEEN("a trigger sees every write that arrives after its creation"),
+    MEMORY_FOLLOWS_ROW("when a member has done its work, its memory does not differ from the row");
 
     private final String words;
 

@@ -1,0 +1,22 @@
+package io.throughline.torture.model.combining;
+
+/** How one delivery of a call has ended, and the value that it has shown to its caller. */
+record Answer(Call call, Outcome outcome, String shown) {
+
+    enum Outcome {
+        DONE,
+        REFUSED,
+        UNKNOWN,
+        REPEATED
+    }
+
+    /** Even without combining, a put that Hazelcast repeats may take effect twice. */
+    boolean mayTakeEffect() {
+        return call.writes() && (outcome == Outcome.UNKNOWN || (outcome == Outcome.REPEATED && !call.isProcessor()));
+    }
+
+    @Override
+    public String toString() {
+        return call + " is " + outcome + (outcome == Outcome.DONE && call.reads() ? " with '" + shown + "'" : "");
+    }
+}
