@@ -132,6 +132,8 @@ class SpeedUpsBenchmark {
                 List.of(
                         new Row("get-all", new Workload(2, 100, map -> getAll(map, 100)), HOT_KEYS),
                         new Row("lone-get", new Workload(1, 1, map -> map.getAsync(key(HOT_KEYS))), HOT_KEYS));
+            // MemberReadsBenchmark in grid-client has the resilient map.
+            case "member-reads" -> List.of();
             default -> throw new IllegalArgumentException("there is no workload for " + speedUp);
         };
     }
