@@ -74,7 +74,10 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
                     + " measure. It is deleted at the end, unless you give --keep. Default: ${DEFAULT-VALUE}")
     private Path folder = Path.of(".grid-bench");
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Also write the results as a web page with plots.")
+    @Option(
+            names = "--html",
+            paramLabel = "FILE",
+            description = "Also write the results as a web page with plots. It is renewed after each workload.")
     private @Nullable Path html;
 
     @Option(names = "--keep", description = "Keep the folder of --bench-dir.")
@@ -101,14 +104,16 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
         if (!outcome.proven()) {
             return ExitCode.NO;
         }
-        return outcome.stepsMissing() == 0 ? ExitCode.DONE : ExitCode.FAILED;
+        return outcome.stepsMissing() == 0 && outcome.mishaps().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     private ComparisonResult measure(Plan plan, StopRequest stop) throws InterruptedException {
         PrintWriter err = spec.commandLine().getErr();
         Progress progress = new Progress(plan, err);
         err.printf(
-                Locale.ROOT, "This takes about %d min.%n", progress.expected().toMinutes() + 1);
+                Locale.ROOT,
+                "This takes up to about %d min.%n",
+                progress.longest().toMinutes() + 1);
         try (BenchFolder bench = BenchFolder.make(folder, keep)) {
             List<String> addresses = FreeAddresses.take(MEMBERS);
             try (SharedShards shards = SharedShards.start(bench.path(), plan.shards(), plan.partitions(), addresses)) {
@@ -118,8 +123,11 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
                         addresses,
                         plan.heap(),
                         plan.memberConnections(),
-                        new ClassPaths(Path.of(System.getProperty("throughline.peers", "bench/peers/target/peers"))));
-                ComparisonResult outcome = new Comparison(plan, place, progress, stop::isMade).run();
+                        new ClassPaths(
+                                Path.of(System.getProperty("throughline.peers", "bench/peers/target/peers")),
+                                options.baseline()));
+                ComparisonResult outcome =
+                        new Comparison(plan, place, progress, stop::isMade, this::writeInterimPage).run();
                 print(outcome); // before anything else can fail
                 writePage(outcome);
                 return outcome;
@@ -140,6 +148,14 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
     private static void begin(@Nullable Path page) {
         if (page != null) {
             write(page, "");
+        }
+    }
+
+    private void writeInterimPage(ComparisonResult soFar) {
+        try {
+            writePage(soFar);
+        } catch (CommandFailed failed) {
+            spec.commandLine().getErr().println(failed.text());
         }
     }
 

@@ -6,6 +6,8 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.sizing.TimeSpan;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ public final class BenchOptions {
     private static final long ROWS_BYTES = 64L << 20;
 
     private static final int USUAL_KEYS = 100_000;
+    private static final int KEYS_OF_PUT_ALL_1000 = 4_000;
     private static final int MOST_KEYS = 50_000_000;
     private static final int SMALLEST_VALUE = 64;
     private static final int MOST_ROUNDS = 100;
@@ -71,10 +74,9 @@ public final class BenchOptions {
 
     @Option(
             names = "--same-members",
-            description =
-                    "Start and warm up the members only once, and let the peers take turns at each workload. This"
-                            + " is much quicker and less noisy. The peers throughline, objects, kept, near, jdbc, table and"
-                            + " table-jdbc take turns. Any other peer runs all its rounds after them, so its ratios are less exact.")
+            description = "Start and warm up the members only once, and let the peers take turns at each workload. This"
+                    + " is much quicker and less noisy. All peers then need memory at the same time,"
+                    + " and those that wait are paused.")
     private boolean sameMembers;
 
     @Option(
@@ -88,9 +90,23 @@ public final class BenchOptions {
             names = "--warm-up",
             paramLabel = "TIME",
             defaultValue = "150s",
-            description = "How long to load each peer before measuring it. On two cores, the JIT compilers of"
-                    + " new members are busy for some minutes. Default: ${DEFAULT-VALUE}")
+            description = "The longest warm-up of each peer on each workload. It ends earlier once the JIT compilers"
+                    + " take under 5%% of the CPU time. Default: ${DEFAULT-VALUE}")
     private String warmUp = "150s";
+
+    @Option(
+            names = "--finish-in",
+            paramLabel = "TIME",
+            description =
+                    "Shorten the warm-ups so that the run takes about this long at most. It needs --same-members.")
+    private @Nullable String finishIn;
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "DIR",
+            description =
+                    "The jars of the peer baseline: the lib folder of another build of Throughline, 0.1.0 or later.")
+    private @Nullable Path baseline;
 
     @Option(
             names = "--value-size",
@@ -152,6 +168,11 @@ public final class BenchOptions {
                     "The total connections of a peer that has no members, such as jdbc. Default: ${DEFAULT-VALUE}")
     private int directConnections;
 
+    @Nullable
+    Path baseline() {
+        return baseline;
+    }
+
     /** @throws CommandFailed if an option is out of its range */
     Plan plan() {
         require(rounds >= 1 && rounds <= MOST_ROUNDS, "--rounds is 1 to " + MOST_ROUNDS);
@@ -182,17 +203,28 @@ public final class BenchOptions {
                 "--keys is at least twice --in-flight, as each key takes one put at a time, and " + MOST_KEYS
                         + " at most");
         List<Workload> wanted = named(workloads, Workload::named, Workload.values(), "--workloads");
+        if (keyCount < KEYS_OF_PUT_ALL_1000) {
+            require(
+                    !workloads.contains(Workload.PUT_ALL_1000.id()),
+                    "--keys is at least " + KEYS_OF_PUT_ALL_1000 + " for put-all-1000");
+            wanted = wanted.stream()
+                    .filter(workload -> workload != Workload.PUT_ALL_1000)
+                    .toList();
+        }
         require(
                 !wanted.contains(Workload.OPEN_80)
                         || wanted.subList(0, wanted.indexOf(Workload.OPEN_80)).contains(Workload.PUT),
                 "--workloads: open-80 comes after put, whose most it is a share of");
         List<Peer> compared = named(peers, Peer::named, Peer.values(), "--peers");
-        require(
-                !sameMembers
-                        || !compared.containsAll(List.of(Peer.JDBC, Peer.TABLE_JDBC))
-                        || 2 * directConnections <= MOST_CONNECTIONS * shards,
-                "--direct-connections is at most " + MOST_CONNECTIONS / 2
-                        + " for each shard when jdbc and table-jdbc take turns, because both keep their connections");
+        if (baseline == null) {
+            require(!peers.contains(Peer.BASELINE.id()), "The peer baseline needs --baseline, the folder of its jars");
+            compared = compared.stream().filter(peer -> peer != Peer.BASELINE).toList();
+        } else {
+            require(compared.contains(Peer.BASELINE), "--baseline needs baseline among the --peers");
+            require(Files.isDirectory(baseline), "--baseline is a folder of jars, but " + baseline + " is no folder");
+        }
+        String limit = finishIn;
+        require(limit == null || sameMembers, "--finish-in needs --same-members");
         return new Plan(
                 compared,
                 wanted,
@@ -208,7 +240,10 @@ public final class BenchOptions {
                 memberConnections,
                 directConnections,
                 sameMembers,
-                zipfRate);
+                zipfRate,
+                limit == null
+                        ? Duration.ZERO
+                        : parsed("--finish-in", () -> TimeSpan.parse(limit).duration()));
     }
 
     private static <T> List<T> named(List<String> ids, Function<String, Optional<T>> find, T[] all, String option) {

@@ -27,6 +27,7 @@ public final class ComparisonJson {
                 .put("memberConnections", plan.memberConnections())
                 .put("directConnections", plan.directConnections())
                 .put("sameMembers", plan.sameMembers())
+                .put("finishInSeconds", plan.finishIn().toSeconds())
                 .put("zipfRate", plan.zipfRate())
                 .put("machine", machine())
                 .put("proven", outcome.proven())
@@ -45,6 +46,8 @@ public final class ComparisonJson {
                     .put("workload", measured.workload().id())
                     .put("inFlight", measured.inFlight())
                     .put("load", measured.inFlight() == 0 ? "open loop" : Integer.toString(measured.inFlight()))
+                    .put("warmUpSeconds", measured.warmUp().toMillis() / 1e3)
+                    .put("warm", measured.cost().compiling().warm())
                     .put("perSecond", measured.perSecond());
             node.setAll(json.<ObjectNode>valueToTree(measured.report()));
             node.set("cost", json.valueToTree(measured.cost()));

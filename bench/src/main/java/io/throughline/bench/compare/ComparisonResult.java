@@ -1,5 +1,6 @@
 package io.throughline.bench.compare;
 
+import io.throughline.bench.compare.cost.Compiling;
 import io.throughline.bench.compare.loader.StepReport;
 import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
@@ -27,6 +28,13 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
     /** Over the rounds; empty where it wasn't measured. */
     public Optional<Spread> spread(Peer peer, Workload workload, int inFlight, ToDoubleFunction<Measurement> value) {
         return spread(of(peer, workload, inFlight).map(value::applyAsDouble));
+    }
+
+    /** Returns the compilers' part of the CPU time in all rounds together. */
+    public Compiling compiling(Peer peer, Workload workload, int inFlight) {
+        return of(peer, workload, inFlight)
+                .map(each -> each.cost().compiling())
+                .reduce(Compiling.NONE, Compiling::plus);
     }
 
     /** Rounds in which it was measured. */
@@ -108,6 +116,7 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
     public List<Measurement> wrongReads() {
         return measurements.stream()
                 .filter(each -> (each.peer() == Peer.THROUGHLINE
+                                || each.peer() == Peer.RESILIENT
                                 || each.peer() == Peer.OBJECTS
                                 || each.peer() == Peer.KEPT
                                 || each.peer() == Peer.NEAR

@@ -4,13 +4,16 @@ import io.throughline.bench.compare.cost.Meter;
 import io.throughline.bench.compare.loader.StepReport;
 import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
+import java.time.Duration;
 
 /**
  * One step of one peer in one round.
  *
  * @param cost of the step as a whole
+ * @param warmUp how long the peer ran this workload before it was measured
  */
-public record Measurement(int round, Peer peer, Workload workload, int inFlight, StepReport report, Meter cost) {
+public record Measurement(
+        int round, Peer peer, Workload workload, int inFlight, StepReport report, Meter cost, Duration warmUp) {
 
     public double perSecond() {
         return report.perSecond();

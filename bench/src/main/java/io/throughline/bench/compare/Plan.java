@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /**
  * What is measured.
  *
- * @param warmUp of each peer in each round, as its JVMs are new: puts, and half of it reads among them where more is measured
+ * @param warmUp the longest warm-up of one peer on one workload
  * @param step how long each number of callers is measured
  * @param shards of three PostgreSQL servers each
  * @param partitions of every peer's grid
@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
  * @param heap of each member, as in -Xmx
  * @param memberConnections of each peer's member to each shard
  * @param directConnections of a peer without a grid, to all shards together
- * @param sameMembers whether members are started once for all rounds, and the peers that can do so take turns on them
+ * @param sameMembers whether members are started once for all rounds, and the peers take turns at each workload
  * @param zipfRate the calls per second of {@link Workload#ZIPF}
+ * @param finishIn the time that the warm-ups are shortened to fit the whole run into, or zero
  */
 public record Plan(
         List<Peer> peers,
@@ -35,9 +36,8 @@ public record Plan(
         int memberConnections,
         int directConnections,
         boolean sameMembers,
-        int zipfRate) {
-
-    private static final Duration LONGEST_REHEARSAL = Duration.ofSeconds(10);
+        int zipfRate,
+        Duration finishIn) {
 
     public Plan {
         peers = List.copyOf(peers);
@@ -56,12 +56,6 @@ public record Plan(
                 .toList();
     }
 
-    /** How long a workload that does more than puts is run before it is measured first: the warm-up didn't compile it. */
-    Duration rehearsal() {
-        Duration share = warmUp.dividedBy(6);
-        return share.compareTo(LONGEST_REHEARSAL) < 0 ? share : LONGEST_REHEARSAL;
-    }
-
     /** Whether this is measured: limits don't do everything, and a table of ten columns takes single puts and gets on one shard. */
     public boolean includes(Peer peer, Workload workload) {
         return switch (peer) {
@@ -70,11 +64,16 @@ public record Plan(
             // Its entries do not expire between the steps, so no key would be cold.
             case KEPT -> !workload.cold();
             // Their puts are too slow to bring the keys into memory before the first of them expire.
-            case GENERIC -> !workload.cached();
+            // The backlog of one open step takes it half a minute, which a run with a time limit cannot spare.
+            case GENERIC -> !workload.cached() && (workload != Workload.OPEN || finishIn.isZero());
             case TABLE_GENERIC -> includes(Peer.TABLE, workload) && !workload.cached();
-            case TABLE, TABLE_JDBC -> workload.entries() == 1 && workload != Workload.DELETE && !workload.delayed();
-            case THROUGHLINE, STANDBYS, OBJECTS, NEAR, MAPSTORE, MAPSTORE_271, JDBC, LOOK_ASIDE, IGNITE, INFINISPAN ->
-                true;
+            case TABLE, TABLE_JDBC ->
+                workload.entries() == 1
+                        && workload != Workload.DELETE
+                        && workload != Workload.COUNTER
+                        && !workload.delayed();
+            case RESILIENT, BASELINE, OBJECTS -> workload != Workload.COUNTER;
+            case THROUGHLINE, STANDBYS, NEAR, MAPSTORE, MAPSTORE_271, JDBC, LOOK_ASIDE, IGNITE, INFINISPAN -> true;
         };
     }
 
@@ -84,6 +83,12 @@ public record Plan(
      */
     public List<Integer> callers(Workload workload) {
         int entries = workload.entries();
+        if (workload == Workload.PUT_ALL_1000) {
+            return callers(Workload.PUT_ALL).stream()
+                    .map(count -> Math.min(2, count / Workload.PUT_ALL.entries()) * entries)
+                    .distinct()
+                    .toList();
+        }
         return workload.open()
                 ? List.of(0)
                 : inFlight.stream()
@@ -99,13 +104,13 @@ public record Plan(
 
     /** That all rounds have together. */
     public int steps() {
-        return rounds * peers.stream().mapToInt(this::stepsOf).sum();
+        return workloads.stream().mapToInt(this::stepsOf).sum();
     }
 
-    public int stepsOf(Peer peer) {
-        return workloads.stream()
-                .filter(workload -> includes(peer, workload))
-                .mapToInt(workload -> callers(workload).size())
-                .sum();
+    /** Returns the steps of one workload in all rounds. */
+    int stepsOf(Workload workload) {
+        return rounds
+                * callers(workload).size()
+                * (int) peers.stream().filter(peer -> includes(peer, workload)).count();
     }
 }

@@ -1,11 +1,13 @@
 package io.throughline.bench.compare;
 
+import io.throughline.bench.compare.cost.Compiling;
+import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Tells how a comparison goes, and how long it will still take. Not thread-safe. */
+/** Tells how a comparison goes. Not thread-safe. */
 public final class Progress implements Telling {
 
     /** Starting and ending members, filling tables, and comparing rows. */
@@ -14,51 +16,48 @@ public final class Progress implements Telling {
     private final Plan plan;
     private final PrintWriter out;
     private final long beginNanos = System.nanoTime();
-    private double ahead;
-    private double behind;
+    private int steps;
 
     public Progress(Plan plan, PrintWriter out) {
         this.plan = plan;
         this.out = out;
-        this.ahead = plan.peers().stream().mapToDouble(this::seconds).sum() * (plan.sameMembers() ? 1 : plan.rounds());
     }
 
-    /** What the whole is expected to take. */
-    public Duration expected() {
-        return Duration.ofSeconds(Math.round(ahead));
-    }
-
-    private double seconds(Peer peer) {
-        return AROUND.plus(plan.warmUp())
-                        .plus(plan.step()
-                                .multipliedBy((long) plan.stepsOf(peer) * (plan.sameMembers() ? plan.rounds() : 1)))
-                        .plus(plan.rehearsal().multipliedBy(plan.workloads().size()))
-                        .toMillis()
-                / 1e3;
+    /** Returns what the whole takes if every warm-up reaches its limit. */
+    public Duration longest() {
+        if (!plan.finishIn().isZero()) {
+            return plan.finishIn();
+        }
+        return AROUND.plus(plan.warmUp().multipliedBy(plan.workloads().size()))
+                .multipliedBy(plan.turns())
+                .plus(plan.step().multipliedBy(plan.steps()));
     }
 
     @Override
     public void begins(int round, Peer peer) {
-        // What turns have taken so far tells better than the plan what the others will take.
-        double spent = (System.nanoTime() - beginNanos) / 1e9;
-        double left = behind == 0 ? ahead : ahead * spent / behind;
-        say(String.format(
-                Locale.ROOT, "round %d of %d, %s; about %s left", round + 1, plan.rounds(), peer.id(), minutes(left)));
-        behind += seconds(peer);
-        ahead -= seconds(peer);
+        say(
+                plan.sameMembers()
+                        ? "starting " + peer.id()
+                        : "round " + (round + 1) + " of " + plan.rounds() + ", " + peer.id());
     }
 
-    private static String minutes(double seconds) {
-        return seconds < 90
-                ? String.format(Locale.ROOT, "%.0f s", seconds)
-                : String.format(Locale.ROOT, "%.0f min", seconds / 60);
+    @Override
+    public void warming(Peer peer, Workload workload, Duration spent, Compiling lately) {
+        say(String.format(
+                Locale.ROOT,
+                "warm-up, %-13s  %-10s %4d s  %s",
+                peer.id(),
+                workload.id(),
+                spent.toSeconds(),
+                lately.text()));
     }
 
     @Override
     public void measured(Measurement measured) {
+        steps++;
         say(String.format(
                 Locale.ROOT,
-                "%s  %-10s %s %,9.0f/s  p50 %s ms  p99 %s ms%s",
+                "%s  %-10s %s %,9.0f/s  p50 %s ms  p99 %s ms  %s%s",
                 plan.sameMembers()
                         ? String.format(
                                 Locale.ROOT,
@@ -73,6 +72,7 @@ public final class Progress implements Telling {
                 measured.perSecond(),
                 TextTable.millis(measured.report().p50(), 2),
                 TextTable.millis(measured.report().p99(), 1),
+                measured.cost().compiling().text(),
                 measured.report().failed() == 0
                         ? ""
                         : "  failed " + measured.report().failed() + ": "
@@ -92,7 +92,15 @@ public final class Progress implements Telling {
     }
 
     private void say(String line) {
-        out.println(line);
+        Duration spent = Duration.ofNanos(System.nanoTime() - beginNanos);
+        out.printf(
+                Locale.ROOT,
+                "[%d:%02d, %d of %d steps] %s%n",
+                spent.toMinutes(),
+                spent.toSecondsPart(),
+                steps,
+                plan.steps(),
+                line);
         out.flush();
     }
 }

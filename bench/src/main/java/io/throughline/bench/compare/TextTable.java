@@ -191,7 +191,7 @@ public final class TextTable {
             double primaries =
                     median(measured -> 1e3 * measured.each(measured.cost().primaries()));
             return (rounds == plan.rounds() ? "" : TextTable.text("  %d of %d rounds", rounds, plan.rounds()))
-                    + count(StepReport::failed, "failed")
+                    + "  " + outcome.compiling(peer, workload, inFlight).text() + count(StepReport::failed, "failed")
                     + count(StepReport::wrongReads, "stale reads")
                     + count(StepReport::emptyReads, "empty reads")
                     + count(StepReport::neverStarted, "never started")

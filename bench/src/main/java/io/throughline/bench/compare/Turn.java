@@ -1,5 +1,6 @@
 package io.throughline.bench.compare;
 
+import io.throughline.bench.compare.cost.Compiling;
 import io.throughline.bench.compare.cost.Meter;
 import io.throughline.bench.compare.cost.MeterReader;
 import io.throughline.bench.compare.cost.Metered;
@@ -16,14 +17,15 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** The steps of one peer, while its members and its load generator run. For one thread. */
 final class Turn {
 
-    private static final int MANY = 256;
     private static final int FEW = 8;
     private static final double OPEN_RATE = 2_500;
     private static final double OPEN_SHARE = 0.8;
@@ -38,6 +40,7 @@ final class Turn {
     /** After one time to live, memory holds what a workload's rate keeps there. */
     private static final Duration LEAD_IN = Duration.ofSeconds(6);
 
+    private final RunningPeer running;
     private final Peer peer;
     private final Plan plan;
     private final SharedShards shards;
@@ -47,23 +50,27 @@ final class Turn {
     private final MeterReader meters;
     private final Telling telling;
     private final List<Measurement> measurements = new ArrayList<>();
+    private final Map<Workload, WarmUp> warmUps = new EnumMap<>(Workload.class);
     private long lastLoadNanos;
 
+    /** Deletes take their keys in order, so only this many rows need to be added before the next ones. */
+    private int deleted;
+
     Turn(
-            Peer peer,
+            RunningPeer running,
             Plan plan,
             SharedShards shards,
             StampedValues values,
-            LoaderProcess loader,
-            Metered metered,
             MeterReader meters,
             Telling telling) {
-        this.peer = peer;
+        this.running = running;
+        this.peer = running.peer();
+        this.deleted = plan.keys();
         this.plan = plan;
         this.shards = shards;
         this.values = values;
-        this.loader = loader;
-        this.metered = metered;
+        this.loader = running.loader();
+        this.metered = running.metered();
         this.meters = meters;
         this.telling = telling;
     }
@@ -72,25 +79,43 @@ final class Turn {
     void measure(int round, Workload workload, BooleanSupplier stopped)
             throws SQLException, IOException, InterruptedException {
         for (int inFlight : plan.callers(workload)) {
-            if (plan.includes(peer, workload) && !stopped.getAsBoolean()) {
+            if (!stopped.getAsBoolean()) {
                 step(round, workload, inFlight);
             }
         }
     }
 
-    /** Runs a workload that the warm-up has not compiled. It does so more than once, where a step can't be that long. */
-    void rehearse(Workload workload, BooleanSupplier stopped) throws SQLException, IOException, InterruptedException {
-        if (peer == Peer.KEPT && workload == Workload.ZIPF && !stopped.getAsBoolean()) {
+    RunningPeer running() {
+        return running;
+    }
+
+    WarmUp warmUp(Workload workload) {
+        return warmUps.computeIfAbsent(workload, first -> new WarmUp(plan.warmUp()));
+    }
+
+    /** Runs one slice of a workload's warm-up, with each number of callers. */
+    void warm(Workload workload) throws SQLException, IOException, InterruptedException {
+        long begin = System.nanoTime();
+        WarmUp warmUp = warmUp(workload);
+        long millis = warmUp.slice().toMillis();
+        running.takeCores();
+        if (peer == Peer.KEPT && workload == Workload.ZIPF && warmUp.spent().isZero()) {
             loader.fill(plan.zipfRate());
         }
-        long left = workload == Workload.PUT || !plan.includes(peer, workload)
-                ? 0
-                : plan.rehearsal().toMillis();
-        while (left > 0 && !stopped.getAsBoolean()) {
-            long millis = prepare(workload, left);
-            load(order(workload, plan.callers(workload).get(0), millis));
-            left -= millis;
+        if (workload == Workload.PUT || workload == Workload.MIXED) {
+            // Few callers make many batches, so the code that runs once for each batch is compiled sooner.
+            load(order(workload, FEW, millis));
         }
+        List<Integer> callers = plan.callers(workload);
+        Compiling used = Compiling.NONE;
+        for (int inFlight : callers) {
+            long possible = prepare(workload, millis / callers.size());
+            Compiling before = metered.processorTime();
+            requireSuccess(load(order(workload, inFlight, Math.max(1, possible))));
+            used = used.plus(metered.processorTime().since(before));
+        }
+        warmUp.add(Duration.ofNanos(System.nanoTime() - begin), used);
+        telling.warming(peer, workload, warmUp.spent(), warmUp.lately());
     }
 
     /** What was measured so far, also when the turn failed. */
@@ -98,24 +123,14 @@ final class Turn {
         return List.copyOf(measurements);
     }
 
-    /**
-     * With puts, and where more than puts is measured, for half of the time with reads among them; for a third of it with few callers, as
-     * what is done for a batch would hardly be compiled otherwise.
-     */
-    void warmUp() {
-        boolean putsOnly = plan.workloads().equals(List.of(Workload.PUT)) || !plan.includes(peer, Workload.MIXED);
-        List<Workload> kinds = putsOnly ? List.of(Workload.PUT) : List.of(Workload.MIXED, Workload.PUT);
-        long third = plan.warmUp().toMillis() / 3 / kinds.size();
-        kinds.forEach(kind -> {
-            warmUp(kind, MANY, 2 * third);
-            warmUp(kind, FEW, third);
-        });
+    /** Makes the first puts, so that the grid has assigned its partitions and opened its stores before it is paused. */
+    void begin() throws SQLException {
+        requireSuccess(
+                load(order(Workload.PUT, FEW, warmUp(Workload.PUT).slice().toMillis() / 2)));
     }
 
-    private void warmUp(Workload workload, int inFlight, long millis) {
-        StepReport report = loader.run(StepOrder.closed(workload, inFlight, millis));
-        lastLoadNanos = System.nanoTime();
-        if (report.operations() == 0) {
+    private static void requireSuccess(StepReport report) {
+        if (report.operations() == 0 && report.failed() > 0) {
             throw new CommandFailed(
                     ExitCode.FAILED, "no operation succeeded; the first failed with " + report.firstFailure());
         }
@@ -123,12 +138,21 @@ final class Turn {
 
     private void step(int round, Workload workload, int inFlight)
             throws SQLException, IOException, InterruptedException {
+        running.takeCores();
+        if (workload == Workload.ZIPF) {
+            load(order(workload, 0, LEAD_IN.toMillis()));
+        }
         long millis = prepare(workload, plan.step().toMillis());
+        if (millis <= 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILED, "the first entries had expired before the last ones were in memory");
+        }
         StepOrder order = order(workload, inFlight, millis);
         Meter before = meters.begin(metered);
         StepReport report = load(order);
         Meter cost = meters.end(metered).since(before);
-        Measurement measurement = new Measurement(round, peer, workload, inFlight, report, cost);
+        Measurement measurement = new Measurement(
+                round, peer, workload, inFlight, report, cost, warmUp(workload).spent());
         measurements.add(measurement);
         telling.measured(measurement);
     }
@@ -139,7 +163,7 @@ final class Turn {
             TimeUnit.NANOSECONDS.sleep(lastLoadNanos + FORGOTTEN.toNanos() - System.nanoTime());
         }
         if (workload == Workload.DELETE) {
-            shards.addDeletable(peer, values, plan.keys());
+            shards.addDeletable(peer, values, deleted);
         }
         if (workload == Workload.PUT_SLOW_SHARD) {
             shards.slowLast(SLOW);
@@ -147,25 +171,17 @@ final class Turn {
         if (workload == Workload.PUT_1MS || workload == Workload.PUT_5MS) {
             shards.slowAll(Duration.ofMillis(workload == Workload.PUT_1MS ? 1 : 5));
         }
-        if (workload == Workload.ZIPF) {
-            load(order(workload, 0, LEAD_IN.toMillis()));
-        }
-        return workload.cached() ? Math.min(millis, remembered()) : millis;
-    }
 
-    private long remembered() {
-        long millis = REMEMBERED.toMillis() - loader.remember();
-        if (millis <= 0) {
-            throw new CommandFailed(
-                    ExitCode.FAILED, "the first entries had expired before the last ones were in memory");
-        }
-        return millis;
+        return workload.cached() ? Math.min(millis, REMEMBERED.toMillis() - loader.remember()) : millis;
     }
 
     /** A shard that stays slow as this fails is reset before the next turn. */
     private StepReport load(StepOrder order) throws SQLException {
         StepReport report = loader.run(order);
         lastLoadNanos = System.nanoTime();
+        if (order.workload() == Workload.DELETE) {
+            deleted = (int) Math.min(plan.keys(), report.operations() + report.failed() + order.inFlight());
+        }
         if (order.workload().delayed()) {
             shards.slowAll(Duration.ZERO);
         }
@@ -185,6 +201,8 @@ final class Turn {
             case PUT,
                     PUT_ZIPF,
                     PUT_HOT,
+                    COUNTER,
+                    PUT_ALL_1000,
                     MIXED,
                     READ_CACHED,
                     READ_MOSTLY,

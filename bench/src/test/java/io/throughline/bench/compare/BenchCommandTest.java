@@ -70,7 +70,7 @@ final class BenchCommandTest {
             assertThat(proof.at("/acknowledgedKeys").asInt()).isEqualTo(5000);
             assertThat(proof.at("/rows").asInt()).isEqualTo(15_000);
         });
-        assertThat(err.toString()).contains("round 1 of 1, throughline; about", "round 1 of 1, jdbc");
+        assertThat(err.toString()).contains("round 1 of 1, throughline", "round 1 of 1, jdbc");
         assertThat(Files.readString(page)).contains("Throughline beside its peers", "\"jdbc\"");
         assertThat(temp.resolve("bench")).doesNotExist();
     }
@@ -189,7 +189,10 @@ final class BenchCommandTest {
             --workloads=open-80,put                       | open-80 comes after put
             --heap=lots                                   | --heap is as in -Xmx
             --shards=4 --direct-connections=2             | --direct-connections is --shards to 180
-            --peers=all --same-members --shards=1         | when jdbc and table-jdbc take turns
+            --peers=baseline                              | needs --baseline
+            --peers=baseline --baseline=nowhere           | nowhere is no folder
+            --finish-in=5m                                | needs --same-members
+            --workloads=put-all-1000 --keys=3000          | at least 4000 for put-all-1000
             --zipf-rate=0                                 | --zipf-rate is 20 to
             --keys=100                                    | --keys is at least twice --in-flight
             """)

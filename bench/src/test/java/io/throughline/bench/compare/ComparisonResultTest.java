@@ -2,6 +2,7 @@ package io.throughline.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.bench.compare.cost.Compiling;
 import io.throughline.bench.compare.cost.Meter;
 import io.throughline.bench.compare.loader.ProofReport;
 import io.throughline.bench.compare.loader.StepReport;
@@ -29,16 +30,21 @@ final class ComparisonResultTest {
             5,
             16,
             false,
-            2000);
+            2000,
+            Duration.ofSeconds(100));
 
     private static Measurement measured(int round, Peer peer, long operations) {
         StepReport report = new StepReport(operations, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 0, 0);
-        return new Measurement(round, peer, Workload.PUT, 64, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        return new Measurement(round, peer, Workload.PUT, 64, report, cost(0), Duration.ZERO);
+    }
+
+    private static Meter cost(double compiling) {
+        return new Meter(1, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, compiling, compiling);
     }
 
     private static Measurement atRate(int round, Peer peer, double p99) {
         StepReport report = new StepReport(5000, 2, 1, p99, 3, 4, 0, 0, 0, "", 0, 0, 0);
-        return new Measurement(round, peer, Workload.OPEN, 0, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        return new Measurement(round, peer, Workload.OPEN, 0, report, cost(0), Duration.ZERO);
     }
 
     @Test
@@ -157,8 +163,7 @@ final class ComparisonResultTest {
     @Test
     void an_empty_read_is_named() {
         StepReport report = new StepReport(10, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 3, 0);
-        Measurement empty = new Measurement(
-                1, Peer.THROUGHLINE, Workload.PUT, 64, report, new Meter(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        Measurement empty = new Measurement(1, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0), Duration.ZERO);
 
         assertThat(outcome(List.of(empty)).proven()).isFalse();
         assertThat(TextTable.lines(outcome(List.of(empty))))
@@ -204,5 +209,50 @@ final class ComparisonResultTest {
                 .contains("\"operations\":4321")
                 .doesNotContain("@MEASURED@")
                 .doesNotContain("src=");
+    }
+
+    @Test
+    void every_report_says_where_compiling_took_a_twentieth_or_more() {
+        StepReport report = measured(0, Peer.JDBC, 1).report();
+        ComparisonResult outcome = outcome(List.of(
+                new Measurement(0, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0.12), Duration.ZERO),
+                new Measurement(0, Peer.JDBC, Workload.PUT, 64, report, cost(0.08), Duration.ZERO)));
+
+        assertThat(TextTable.lines(outcome))
+                .filteredOn(line -> line.contains("NOT WARM"))
+                .singleElement()
+                .asString()
+                .startsWith("throughline")
+                .contains("compiling 6.0 %");
+        assertThat(ComparisonJson.of(outcome).findValuesAsText("warm")).containsExactly("false", "true");
+    }
+
+    @Test
+    void a_warm_up_outlasts_one_quiet_slice_between_bursts() {
+        WarmUp warmUp = new WarmUp(Duration.ofMinutes(1));
+        for (double compiling : new double[] {0.5, 0, 0.2, 0.04}) {
+            warmUp.add(warmUp.slice(), new Compiling(compiling, 1));
+            assertThat(warmUp.isOver()).isFalse();
+        }
+
+        warmUp.add(warmUp.slice(), new Compiling(0.04, 1));
+
+        assertThat(warmUp.isOver()).isTrue();
+    }
+
+    @Test
+    void a_warm_up_without_cpu_times_lasts_until_its_limit() {
+        WarmUp warmUp = new WarmUp(Duration.ofSeconds(4));
+        warmUp.add(warmUp.slice(), Compiling.NONE);
+        assertThat(warmUp.isOver()).isFalse();
+
+        warmUp.add(warmUp.slice(), Compiling.NONE);
+        assertThat(warmUp.isOver()).isTrue();
+    }
+
+    @Test
+    void warm_ups_get_the_time_that_the_steps_and_the_proofs_leave() {
+        assertThat(new WarmUpBudget(PLAN).of(Workload.PUT, Duration.ofSeconds(10)))
+                .hasSeconds(100 - 10 - 9 * 2 - 3 * 8);
     }
 }

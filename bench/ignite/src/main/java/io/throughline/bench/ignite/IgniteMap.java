@@ -1,12 +1,15 @@
 package io.throughline.bench.ignite;
 
 import io.throughline.bench.compare.peers.AsyncMap;
+import io.throughline.bench.compare.peers.Increment;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import javax.cache.processor.MutableEntry;
 import org.apache.ignite.IgniteCache;
+import org.apache.ignite.cache.CacheEntryProcessor;
 import org.apache.ignite.lang.IgniteFuture;
 
 /** A cache, through a client node. */
@@ -36,6 +39,20 @@ record IgniteMap(IgniteCache<String, String> cache) implements AsyncMap {
     @Override
     public CompletionStage<Map<String, String>> getAll(Set<String> keys) {
         return stage(cache.getAllAsync(keys));
+    }
+
+    @Override
+    public CompletionStage<?> increment() {
+        return stage(cache.invokeAsync(Increment.KEY, new AddOne()));
+    }
+
+    private static final class AddOne implements CacheEntryProcessor<String, String, String> {
+        @Override
+        public String process(MutableEntry<String, String> entry, Object... arguments) {
+            String count = Increment.next(entry.getValue());
+            entry.setValue(count);
+            return count;
+        }
     }
 
     private static <T> CompletionStage<T> stage(IgniteFuture<T> future) {

@@ -1,6 +1,7 @@
 package io.throughline.bench.ignite;
 
 import io.throughline.bench.compare.peers.OtherGrid;
+import io.throughline.bench.compare.peers.Peer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
@@ -60,6 +61,8 @@ final class NodeConfig {
                 .setWorkDirectory(folder.toString())
                 .setGridLogger(new JavaLogger(WARNINGS, false))
                 .setMetricsLogFrequency(0)
+                .setFailureDetectionTimeout(Peer.LONGEST_PAUSE.toMillis())
+                .setClientFailureDetectionTimeout(Peer.LONGEST_PAUSE.toMillis())
                 // Neither thin clients nor REST: nobody would use them.
                 .setClientConnectorConfiguration(null)
                 .setConnectorConfiguration(null)

@@ -4,11 +4,13 @@ import io.throughline.bench.compare.peers.OtherGrid;
 import java.io.IOException;
 import org.infinispan.Cache;
 import org.infinispan.configuration.global.GlobalConfigurationBuilder;
+import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.manager.DefaultCacheManager;
 import org.infinispan.manager.EmbeddedCacheManager;
 import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
 import org.infinispan.server.hotrod.HotRodServer;
 import org.infinispan.server.hotrod.configuration.HotRodServerConfigurationBuilder;
+import org.infinispan.tasks.manager.TaskManager;
 
 /** A member with a cache for each shard, and a Hot Rod server on loopback. Both last as long as the JVM. Stateless. */
 final class HotRodMember {
@@ -24,6 +26,7 @@ final class HotRodMember {
             Cache<Object, Object> cache = manager.getCache(name);
             TimeToLive.start(cache.getAdvancedCache().getDataContainer());
         }
+        GlobalComponentRegistry.componentOf(manager, TaskManager.class).registerTaskEngine(new IncrementTask(manager));
         HotRodServer server = new HotRodServer();
         server.start(
                 new HotRodServerConfigurationBuilder()

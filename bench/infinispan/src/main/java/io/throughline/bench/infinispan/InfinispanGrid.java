@@ -6,6 +6,8 @@ import io.throughline.bench.compare.peers.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.infinispan.client.hotrod.RemoteCacheManager;
 import org.infinispan.client.hotrod.configuration.ConfigurationBuilder;
 
@@ -32,15 +34,17 @@ public final class InfinispanGrid implements OtherGrid {
                 // What failed is of unknown outcome; it isn't sent again.
                 .maxRetries(0)
                 .build());
+        ExecutorService waiting = Executors.newCachedThreadPool();
         return new Client() {
             @Override
             public AsyncMap mapOfShard(int shard) {
-                return new HotRodMap(client.getCache(ShardCache.name(shard)));
+                return new HotRodMap(client.getCache(ShardCache.name(shard)), waiting);
             }
 
             @Override
             public void close() {
                 client.stop();
+                waiting.shutdown();
             }
         };
     }

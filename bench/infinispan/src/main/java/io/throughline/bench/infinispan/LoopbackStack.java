@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /** How members find and hear each other: Infinispan's own TCP stack with a list of members instead of multicast. Stateless. */
 final class LoopbackStack {
 
-    /** Without FD_SOCK2, which would listen on a port more: FD_ALL3 notices a member that is gone, if later. */
+    /** It has no failure detection, because the members are paused while other peers are measured. */
     private static final String XML = """
             <config xmlns="urn:org:jgroups">
               <TCP bind_addr="127.0.0.1" bind_port="%d" port_range="0" diag.enabled="false" thread_naming_pattern="pl"
@@ -16,8 +16,6 @@ final class LoopbackStack {
               <RED/>
               <TCPPING initial_hosts="%s" port_range="0"/>
               <MERGE3 min_interval="10s" max_interval="30s"/>
-              <FD_ALL3/>
-              <VERIFY_SUSPECT2 timeout="1s"/>
               <pbcast.NAKACK2 use_mcast_xmit="false" xmit_interval="200ms" xmit_table_num_rows="50"
                    xmit_table_msgs_per_row="1024" xmit_table_max_compaction_time="30s" resend_last_seqno="true"/>
               <UNICAST3 conn_close_timeout="5s" xmit_interval="200ms" xmit_table_num_rows="50"

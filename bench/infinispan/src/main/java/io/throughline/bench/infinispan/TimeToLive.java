@@ -25,10 +25,12 @@ final class TimeToLive {
     private final DataContainer<Object, Object> memory;
     private final LongSupplier nanos;
     private Map<Object, Seen> seen = new HashMap<>();
+    private long lastLookNanos;
 
     TimeToLive(DataContainer<Object, Object> memory, LongSupplier nanos) {
         this.memory = memory;
         this.nanos = nanos;
+        this.lastLookNanos = nanos.getAsLong();
     }
 
     /** As long as the JVM lasts. */
@@ -40,13 +42,17 @@ final class TimeToLive {
 
     void evictExpired() {
         long now = nanos.getAsLong();
+        // If the member was paused, its new entries are from before the pause.
+        long noticed = now - lastLookNanos > LIVES_NANOS ? lastLookNanos : now;
+        lastLookNanos = now;
         Map<Object, Seen> still = new HashMap<>();
         for (InternalCacheEntry<Object, Object> entry : memory) {
             Object value = entry.getValue();
             Seen before = seen.get(entry.getKey());
             if (before == null || before.value() != value) {
-                still.put(entry.getKey(), new Seen(value, now));
-            } else if (now - before.sinceNanos() < LIVES_NANOS) {
+                before = new Seen(value, noticed);
+            }
+            if (now - before.sinceNanos() < LIVES_NANOS) {
                 still.put(entry.getKey(), before);
             } else {
                 forget(entry.getKey(), value);

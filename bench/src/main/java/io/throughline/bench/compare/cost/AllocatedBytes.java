@@ -41,7 +41,10 @@ final class AllocatedBytes implements AutoCloseable {
     @SuppressWarnings("BanJNDI")
     static AllocatedBytes of(long pid) {
         try {
-            JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(management(pid)));
+            // A periodic check would give up on a paused JVM. A connection that has expired is renewed by its next
+            // call.
+            JMXConnector connector = JMXConnectorFactory.connect(
+                    new JMXServiceURL(management(pid)), Map.of("jmx.remote.x.client.connection.check.period", 0L));
             return new AllocatedBytes(
                     pid,
                     connector,

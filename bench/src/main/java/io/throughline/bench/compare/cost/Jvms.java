@@ -1,5 +1,6 @@
 package io.throughline.bench.compare.cost;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,10 +8,14 @@ import java.util.List;
 public final class Jvms implements AutoCloseable {
 
     private final List<Long> pids;
+    private final List<Path> compilers;
     private final List<AllocatedBytes> allocated = new ArrayList<>();
 
     private Jvms(List<Long> pids) {
         this.pids = List.copyOf(pids);
+        this.compilers = pids.stream()
+                .flatMap(pid -> ProcessorTime.compilerThreads(pid).stream())
+                .toList();
     }
 
     /** @throws io.throughline.cli.CommandFailed if one of them can't be asked, here and below */
@@ -27,8 +32,8 @@ public final class Jvms implements AutoCloseable {
         }
     }
 
-    double processorSeconds() {
-        return ProcessorTime.of(pids);
+    Compiling processorTime() {
+        return new Compiling(ProcessorTime.ofTasks(compilers), ProcessorTime.of(pids));
     }
 
     long allocatedBytes() {

@@ -15,6 +15,8 @@ package io.throughline.bench.compare.cost;
  * @param membersAllocated the same of the members together
  * @param hits gets of single keys that Throughline's members answered from memory; 0 for other peers
  * @param misses gets of single keys for which they asked a shard
+ * @param clientCompiling the part of the load generator's processor seconds that its JIT compilers used
+ * @param membersCompiling the same for the members
  */
 public record Meter(
         double client,
@@ -28,7 +30,13 @@ public record Meter(
         long clientAllocated,
         long membersAllocated,
         long hits,
-        long misses) {
+        long misses,
+        double clientCompiling,
+        double membersCompiling) {
+
+    public Compiling compiling() {
+        return new Compiling(clientCompiling + membersCompiling, client + members);
+    }
 
     /** Rows; 0 where there were no batches. */
     public double meanBatch() {
@@ -58,22 +66,8 @@ public record Meter(
                 clientAllocated - before.clientAllocated,
                 membersAllocated - before.membersAllocated,
                 hits - before.hits,
-                misses - before.misses);
-    }
-
-    Meter withAllocated(long clientBytes, long membersBytes) {
-        return new Meter(
-                client,
-                members,
-                postgres,
-                primaries,
-                walBytes,
-                commits,
-                batches,
-                batchedRows,
-                clientBytes,
-                membersBytes,
-                hits,
-                misses);
+                misses - before.misses,
+                clientCompiling - before.clientCompiling,
+                membersCompiling - before.membersCompiling);
     }
 }

@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Reads the counters of everything that runs on this machine for a comparison. For one thread. */
 public final class MeterReader implements AutoCloseable {
@@ -37,24 +38,20 @@ public final class MeterReader implements AutoCloseable {
         }
     }
 
-    /**
-     * Before a step. To tell what it has allocated costs a JVM some milliseconds, which are not the step's: it is asked first
-     * here, and last in {@link #end}.
-     */
+    /** Reads the counters before a step. Answering costs the JVMs some time, so their CPU time is read last here, and first in {@link #end}. */
     public Meter begin(Metered metered) throws SQLException {
-        long client = metered.client().allocatedBytes();
-        long members = metered.members().allocatedBytes();
-        return read(metered).withAllocated(client, members);
+        return read(metered, metered.client()::processorTime, metered.members()::processorTime);
     }
 
     /** After a step. */
     public Meter end(Metered metered) throws SQLException {
-        Meter others = read(metered);
-        return others.withAllocated(
-                metered.client().allocatedBytes(), metered.members().allocatedBytes());
+        Compiling client = metered.client().processorTime();
+        Compiling members = metered.members().processorTime();
+        return read(metered, () -> client, () -> members);
     }
 
-    private Meter read(Metered metered) throws SQLException {
+    private Meter read(Metered metered, Supplier<Compiling> clientTime, Supplier<Compiling> membersTime)
+            throws SQLException {
         long walBytes = 0;
         long commits = 0;
         for (Connection primary : primaries) {
@@ -65,22 +62,26 @@ public final class MeterReader implements AutoCloseable {
                 commits += row.getLong(2);
             }
         }
-        double client = metered.client().processorSeconds();
-        double members = metered.members().processorSeconds();
+        long clientBytes = metered.client().allocatedBytes();
+        long membersBytes = metered.members().allocatedBytes();
         Metrics metrics = new Metrics(metered.healthUrls());
+        Compiling client = clientTime.get();
+        Compiling members = membersTime.get();
         return new Meter(
-                client,
-                members,
+                client.allSeconds(),
+                members.allSeconds(),
                 ProcessorTime.withChildren(postmasters),
                 ProcessorTime.withChildren(postmastersOfPrimaries),
                 walBytes,
                 commits,
                 metrics.sum(BATCHES),
                 metrics.sum(BATCHED_ROWS),
-                0,
-                0,
+                clientBytes,
+                membersBytes,
                 metrics.sum(GETS, "from=\"memory\""),
-                metrics.sum(GETS, "from=\"shard\""));
+                metrics.sum(GETS, "from=\"shard\""),
+                client.seconds(),
+                members.seconds());
     }
 
     @Override

@@ -21,6 +21,11 @@ public record Metered(Jvms client, Jvms members, List<String> healthUrls) implem
         }
     }
 
+    /** Returns the CPU time so far, without disturbing the JVMs. */
+    public Compiling processorTime() {
+        return client.processorTime().plus(members.processorTime());
+    }
+
     @Override
     public void close() {
         client.close();

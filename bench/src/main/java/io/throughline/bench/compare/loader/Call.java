@@ -29,7 +29,8 @@ record Call(
         GET,
         PUT_ALL,
         GET_ALL,
-        DELETE;
+        DELETE,
+        INCREMENT;
 
         boolean reads() {
             return this == GET || this == GET_ALL;

@@ -1,5 +1,6 @@
 package io.throughline.bench.compare.loader;
 
+import io.throughline.bench.compare.peers.Increment;
 import io.throughline.bench.load.generator.Latencies;
 import io.throughline.bench.load.generator.LatencySummary;
 import io.throughline.bench.load.ledger.KeyLedger;
@@ -25,8 +26,11 @@ final class Calls {
     /** Keys that are not in the proof, which knows of no deletes. */
     private static final KeyNames DELETABLE = new KeyNames("delete", KeyNames.MAX_KEYS);
 
-    /** Nor is this one, which any number of puts may be for at a time. */
-    private static final String HOT = new KeyNames("hot", 1).name(0);
+    /** Nor are these, which take any number of puts at a time. */
+    private static final KeyNames HOT = new KeyNames("hot", KeyNames.MAX_KEYS);
+
+    private static final Call INCREMENT =
+            new Call(Call.Kind.INCREMENT, false, new int[1], new int[1], new String[] {Increment.KEY}, new String[0]);
 
     private final Workload workload;
     private final KeyNames names;
@@ -57,13 +61,15 @@ final class Calls {
     @Nullable
     Call next() {
         return switch (workload) {
-            case PUT, PUT_ZIPF, PUT_SLOW_SHARD, PUT_1MS, PUT_5MS, OPEN, OPEN_80, ZIPF -> put();
-            case PUT_HOT -> ThreadLocalRandom.current().nextBoolean() ? putHot() : put();
+            case COUNTER -> INCREMENT;
+            case PUT_ZIPF -> putZipf();
+            case PUT, PUT_SLOW_SHARD, PUT_1MS, PUT_5MS, OPEN, OPEN_80, ZIPF -> put();
+            case PUT_HOT -> ThreadLocalRandom.current().nextBoolean() ? putHot(0) : put();
             case MIXED -> ThreadLocalRandom.current().nextBoolean() ? put() : getRecent();
             case READ_CACHED -> get(keys.hot());
             case READ_MOSTLY -> ThreadLocalRandom.current().nextInt(PUT_AMONG) == 0 ? put() : get(keys.hot());
             case READ_COLD -> walked(1, Call.Kind.GET);
-            case PUT_ALL -> write(Call.Kind.PUT_ALL, workload.entries());
+            case PUT_ALL, PUT_ALL_1000 -> write(Call.Kind.PUT_ALL, workload.entries());
             case GET_ALL -> walked(workload.entries(), Call.Kind.GET_ALL);
             case GET_ALL_CACHED -> getHot(workload.entries());
             case DELETE -> walked(1, Call.Kind.DELETE);
@@ -80,10 +86,16 @@ final class Calls {
         return written(Call.Kind.PUT, new int[] {key});
     }
 
-    private Call putHot() {
-        int[] number = {0};
+    /** The ledger allows one put of a key at a time, which would take the skew away from the hottest keys. */
+    private Call putZipf() {
+        int key = keys.zipf();
+        return key < keys.hotCount() ? putHot(key) : written(Call.Kind.PUT, new int[] {keys.begin(key)});
+    }
+
+    private Call putHot(int key) {
+        int[] number = {key};
         int[] version = {hotVersions.incrementAndGet()};
-        String[] name = {HOT};
+        String[] name = {HOT.name(key)};
         String[] value = {values.of(number[0], version[0])};
         return new Call(Call.Kind.PUT, false, number, version, name, value);
     }
@@ -164,7 +176,7 @@ final class Calls {
                     check(call, each, (String) found.get(call.names()[each]));
                 }
             }
-            case PUT, PUT_ALL, DELETE -> {}
+            case PUT, PUT_ALL, DELETE, INCREMENT -> {}
         }
     }
 

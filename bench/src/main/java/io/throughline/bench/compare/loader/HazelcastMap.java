@@ -2,6 +2,7 @@ package io.throughline.bench.compare.loader;
 
 import com.hazelcast.map.IMap;
 import io.throughline.bench.compare.peers.AsyncMap;
+import io.throughline.bench.compare.peers.Increment;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,5 +39,10 @@ record HazelcastMap(IMap<String, String> map, ExecutorService waiting) implement
     @Override
     public CompletionStage<Map<String, String>> getAll(Set<String> keys) {
         return CompletableFuture.supplyAsync(() -> map.getAll(keys), waiting);
+    }
+
+    @Override
+    public CompletionStage<?> increment() {
+        return map.submitToKey(Increment.KEY, new Increment());
     }
 }

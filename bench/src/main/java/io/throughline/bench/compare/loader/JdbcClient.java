@@ -45,6 +45,7 @@ class JdbcClient implements BlockingClient {
             case PUT -> put(call.name(), call.value());
             case GET -> get(call.name());
             case DELETE -> delete(call.name());
+            case INCREMENT -> increment(call.name());
             case PUT_ALL -> putAll(call.entries());
             case GET_ALL -> getAll(call.nameSet());
         };
@@ -93,5 +94,11 @@ class JdbcClient implements BlockingClient {
             }
         }
         return found;
+    }
+
+    final String increment(String key) throws SQLException {
+        try (Connection connection = pools.connect(pools.shardOf(key))) {
+            return rows.increment(connection, key);
+        }
     }
 }

@@ -34,8 +34,12 @@ final class Keys {
     }
 
     /** Of the workload's kind, and not {@linkplain KeyLedger#busy busy}; from now on it is. */
-    synchronized int begin(Workload workload) {
-        int wished = wished(workload);
+    int begin(Workload workload) {
+        return begin(wished(workload));
+    }
+
+    /** Returns this key, or any other if it is busy. */
+    synchronized int begin(int wished) {
         for (int step = 0; step < TRIES; step++) {
             // A busy key gives way to any other: its neighbour would be the next hottest.
             int key = step == 0 ? wished : uniform();
@@ -49,10 +53,13 @@ final class Keys {
 
     private int wished(Workload workload) {
         return switch (workload) {
-            case PUT_ZIPF, ZIPF -> zipf();
+            case ZIPF -> zipf();
             case READ_CACHED, READ_MOSTLY, GET_ALL_CACHED -> hot();
             case PUT,
                     PUT_HOT,
+                    PUT_ZIPF,
+                    COUNTER,
+                    PUT_ALL_1000,
                     MIXED,
                     READ_COLD,
                     PUT_ALL,

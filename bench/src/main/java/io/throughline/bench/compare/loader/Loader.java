@@ -22,6 +22,7 @@ import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.proof.RowsProof;
 import io.throughline.bench.load.proof.ShardResult;
 import io.throughline.cli.client.GridClients;
+import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -58,6 +60,7 @@ final class Loader implements AutoCloseable {
     private final StampedValues values;
     private final KeyLedger ledger;
     private final Keys keys;
+    private final CounterLedger counter = new CounterLedger();
     private final List<AutoCloseable> open = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final @Nullable AsyncClient async;
@@ -77,6 +80,7 @@ final class Loader implements AutoCloseable {
         this.keys = new Keys(ledger);
         this.async = switch (setup.peer().access()) {
             case MAP -> new MapClient(hazelcast(List.of(setup.peer().map().name())), key -> 0);
+            case RESILIENT -> new MapClient(List.of(resilient()), key -> 0);
             case OBJECTS -> new MapClient(List.of(objects()), key -> 0);
             case MAP_PER_SHARD -> new MapClient(hazelcast(mapOfEachShard()), shardOf());
             case OTHER_PER_SHARD -> new MapClient(ofOtherGrid(), shardOf());
@@ -85,7 +89,7 @@ final class Loader implements AutoCloseable {
             case JDBC, BATCHES, LOOK_ASIDE, TABLE_JDBC -> null;
         };
         this.blocking = switch (setup.peer().access()) {
-            case MAP, OBJECTS, MAP_PER_SHARD, OTHER_PER_SHARD, TABLE_JSON, TABLE_RECORDS -> null;
+            case MAP, RESILIENT, OBJECTS, MAP_PER_SHARD, OTHER_PER_SHARD, TABLE_JSON, TABLE_RECORDS -> null;
             case TABLE_JDBC -> customersByJdbc();
             case JDBC -> new JdbcClient(pools(setup.connections()), rows(), setup.connections());
             case BATCHES -> new BatchClient(pools(LANES * shards()), rows(), LANES);
@@ -111,6 +115,12 @@ final class Loader implements AutoCloseable {
         return names.stream()
                 .<AsyncMap>map(name -> new HazelcastMap(client.getMap(name), waiting))
                 .toList();
+    }
+
+    private AsyncMap resilient() {
+        ResilientGrid resilient = ResilientGrid.open(client(), grid.file());
+        open.add(0, resilient); // It must close before its Hazelcast client.
+        return new ResilientAsyncMap(resilient.map(setup.peer().map().name()));
     }
 
     private AsyncMap objects() {
@@ -177,6 +187,7 @@ final class Loader implements AutoCloseable {
     private HazelcastInstance client() {
         ClientConfig config = GridClients.config(setup.members());
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
+        config.setProperty("hazelcast.client.heartbeat.timeout", Long.toString(Peer.LONGEST_PAUSE.toMillis()));
         config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new TextObject.Serializer());
         if (setup.peer() == Peer.NEAR) {
             // Hazelcast starts to evict as soon as the size is reached.
@@ -194,11 +205,18 @@ final class Loader implements AutoCloseable {
         if (order.workload().open()) {
             return new OpenCalls(calls, sending, order, ANSWERS_WITHIN, threads).run();
         }
-        long end = System.nanoTime() + Duration.ofMillis(order.millis()).toNanos();
+        long begin = System.nanoTime();
+        long end = begin + Duration.ofMillis(order.millis()).toNanos();
         double seconds = async != null
                 ? new CallerChains(async, calls, order.inFlight(), end).run()
                 : new CallerQueues(Objects.requireNonNull(blocking), calls, order.inFlight(), end, threads).run();
-        return calls.report(seconds, 0);
+        // A key's queue is served at its full rate until the last answer, so the callers' average time would flatter
+        // it.
+        StepReport report = calls.report(order.workload().contended() ? (System.nanoTime() - begin) / 1e9 : seconds, 0);
+        if (order.workload() == Workload.COUNTER) {
+            counter.add(report);
+        }
+        return report;
     }
 
     /**
@@ -275,6 +293,11 @@ final class Loader implements AutoCloseable {
             shard.notCompared().forEach((node, reason) -> notCompared.add(node + ": " + reason));
         }
         long wrongRows = shards.stream().mapToLong(ShardResult::wrongRows).sum();
+        Optional<String> miscounted = counter.check(grid, rows());
+        if (miscounted.isPresent()) {
+            wrong.add(miscounted.get());
+            wrongRows++;
+        }
         return new ProofReport(ledger.keysAcknowledged(), rows, wrongRows, wrong, notCompared);
     }
 

@@ -36,6 +36,11 @@ final class LookAsideClient extends JdbcClient {
                 cache.delete(call.name());
                 yield null;
             }
+            case INCREMENT -> {
+                increment(call.name());
+                cache.delete(call.name());
+                yield null;
+            }
             case PUT_ALL -> {
                 putAll(call.entries());
                 drop(call.nameSet());

@@ -35,6 +35,7 @@ final class MapClient implements AsyncClient {
             case PUT -> map(call.name()).put(call.name(), call.value());
             case GET -> map(call.name()).get(call.name());
             case DELETE -> map(call.name()).delete(call.name());
+            case INCREMENT -> map(call.name()).increment();
             case PUT_ALL -> putAll(call.entries());
             case GET_ALL -> getAll(call.nameSet());
         };

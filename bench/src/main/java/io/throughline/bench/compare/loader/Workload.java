@@ -7,14 +7,15 @@ import java.util.Optional;
 /** What callers do, one operation after the other. */
 public enum Workload {
     PUT("puts of any key"),
-    PUT_ZIPF(
-            "puts, a key the likelier the lower its number (Zipf, 0.99); one that is being put gives way to any other"),
+    PUT_ZIPF("puts of Zipf-distributed keys (0.99); the 1,000 hottest take concurrent puts, and are not proven"),
     PUT_HOT("puts, half of them of one key, which isn't proven"),
+    COUNTER("increments of one counter, by an entry processor or the peer's equivalent"),
     MIXED("as many gets of the keys put last as puts"),
     READ_CACHED("gets of 1,000 keys that are in memory, for four seconds at most"),
     READ_MOSTLY("gets of 1,000 keys, and a put of one of them in twenty operations"),
     READ_COLD("gets of keys that no member holds"),
     PUT_ALL("putAll of 100 keys; entries are counted, a second and in flight"),
+    PUT_ALL_1000("putAll of 1,000 keys, by one caller, or by two from 200 in flight on; entries are counted"),
     GET_ALL("getAll of 100 keys that no member holds; entries are counted"),
     GET_ALL_CACHED("getAll of 100 of 1,000 keys that are in memory, for four seconds at most; entries are counted"),
     DELETE("deletes of keys that are there"),
@@ -63,6 +64,9 @@ public enum Workload {
 
     /** Entries of one operation. */
     public int entries() {
+        if (this == PUT_ALL_1000) {
+            return 1_000;
+        }
         return this == PUT_ALL || this == GET_ALL || this == GET_ALL_CACHED ? MANY : 1;
     }
 
@@ -74,5 +78,10 @@ public enum Workload {
     /** Whether every key is read once, and none is in memory. */
     public boolean cold() {
         return this == READ_COLD || this == GET_ALL;
+    }
+
+    /** Whether most callers queue for a few keys. */
+    public boolean contended() {
+        return this == PUT_HOT || this == PUT_ZIPF || this == COUNTER;
     }
 }

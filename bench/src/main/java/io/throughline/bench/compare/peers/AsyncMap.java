@@ -18,4 +18,9 @@ public interface AsyncMap {
 
     /** Without what isn't there. */
     CompletionStage<Map<String, String>> getAll(Set<String> keys);
+
+    /** Adds one to the counter {@link Increment#KEY}, atomically and on its owner. */
+    default CompletionStage<?> increment() {
+        throw new UnsupportedOperationException("This peer has no counter.");
+    }
 }

@@ -20,6 +20,8 @@ import java.util.Optional;
 /** What is measured side by side. */
 public enum Peer {
     THROUGHLINE("Throughline, as it ships", Grid.THROUGHLINE, Access.MAP),
+    RESILIENT("Throughline through the resilient Java map", Grid.THROUGHLINE, Access.RESILIENT),
+    BASELINE("another build of Throughline, whose jars --baseline names", Grid.THROUGHLINE, Access.MAP),
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
     KEPT("Throughline with outside-writes: seen-at-once and keep-for: 6h", Grid.THROUGHLINE, Access.MAP),
@@ -70,6 +72,7 @@ public enum Peer {
     /** How it is loaded. */
     public enum Access {
         MAP,
+        RESILIENT,
         /** A map with {@code key-format: long} and {@code value-format: any}. */
         OBJECTS,
         /** A client that chooses between two maps, one for each shard: a store that knows one database only. */
@@ -88,6 +91,9 @@ public enum Peer {
 
     /** The {@code keep-for} of the map of {@link #KEPT}. */
     public static final Duration KEEP_FOR = Duration.ofHours(6);
+
+    /** A peer is paused while others are measured, so its members and clients must bear this much silence from each other. */
+    public static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
     /** The largest value that can be measured, and room for the object around it. */
     private static final int MAX_VALUE_BYTES = (1 << 20) + 1024;
@@ -129,7 +135,7 @@ public enum Peer {
     }
 
     private String mapName() {
-        return this == OBJECTS || this == KEPT || this == NEAR ? id() : PeerMember.MAP;
+        return this == OBJECTS || this == KEPT || this == NEAR || this == RESILIENT ? id() : PeerMember.MAP;
     }
 
     /** Returns the map and the table that it writes to. For a table of ten columns, this describes the view that the proof reads. */
@@ -178,15 +184,14 @@ public enum Peer {
         return this == TABLE_JDBC || this == TABLE_GENERIC ? TABLE : THROUGHLINE;
     }
 
-    /** Whether it can take turns with others while one set of Throughline's members runs. */
-    public boolean takesTurns() {
-        return this == THROUGHLINE
-                || this == OBJECTS
-                || this == KEPT
-                || this == NEAR
-                || this == JDBC
-                || this == TABLE
-                || this == TABLE_JDBC;
+    /** Whether it is a second grid of Throughline's. Two grids in one database would fence each other. */
+    public boolean hasOwnDatabase() {
+        return this == STANDBYS || this == BASELINE;
+    }
+
+    /** Returns the peer whose members serve this one. */
+    public Peer host() {
+        return grid == Grid.THROUGHLINE && !hasOwnDatabase() ? THROUGHLINE : this;
     }
 
     /** Whether an acknowledged put is on the shards. */

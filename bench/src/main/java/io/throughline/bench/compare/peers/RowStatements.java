@@ -71,6 +71,19 @@ public record RowStatements(String schema) {
         }
     }
 
+    /** Adds one in a single statement, and returns the new count. */
+    public String increment(Connection connection, String key) throws SQLException {
+        String sql = "INSERT INTO " + table() + " (key, value) VALUES (?, '1') ON CONFLICT (key) DO UPDATE"
+                + " SET value = (entries.value::bigint + 1)::text RETURNING value";
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setString(1, key);
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return row.getString(1);
+            }
+        }
+    }
+
     public void delete(Connection connection, String key) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("DELETE FROM " + table() + " WHERE key = ?")) {
             statement.setString(1, key);

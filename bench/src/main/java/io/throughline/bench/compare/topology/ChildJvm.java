@@ -47,6 +47,7 @@ final class ChildJvm implements AutoCloseable {
             List<String> flags, List<String> classPath, String heap, Class<?> main, List<String> arguments, Path log) {
         List<String> options = new ArrayList<>(JvmFlags.member());
         options.addAll(flags);
+        options.add(PeerFlags.LASTING_COMPILERS);
         options.addAll(List.of(
                 "-Xmx" + heap, "-XX:+UseSerialGC", "-Dlogback.configurationFile=io/throughline/cli/logback.xml"));
         List<String> command = JavaCommand.of(options, classPath, main, arguments);

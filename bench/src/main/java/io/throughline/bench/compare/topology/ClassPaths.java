@@ -9,18 +9,25 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a peer's JVM runs: this JVM's own class path, and before it, for peers that aren't Throughline's Hazelcast, the jars
  * of a folder that is named like the peer. Immutable.
  *
  * @param folder of such folders
+ * @param baseline the folder with all jars of the members of {@link Peer#BASELINE}
  */
-public record ClassPaths(Path folder) {
+public record ClassPaths(Path folder, @Nullable Path baseline) {
 
     private static final String HAZELCAST = "hazelcast-\\d.*\\.jar";
+
+    public ClassPaths(Path folder) {
+        this(folder, null);
+    }
 
     static List<String> own() {
         return List.of(System.getProperty("java.class.path").split(File.pathSeparator));
@@ -29,7 +36,8 @@ public record ClassPaths(Path folder) {
     /** @throws CommandFailed if the peer's own jars aren't there */
     List<String> ofMember(Peer peer) {
         return switch (peer.grid()) {
-            case NONE, THROUGHLINE, UPSERT_16, UPSERT_271, EMPTY, PLAIN -> own();
+            case THROUGHLINE -> peer == Peer.BASELINE ? jarsIn(Objects.requireNonNull(baseline)) : own();
+            case NONE, UPSERT_16, UPSERT_271, EMPTY, PLAIN -> own();
             case GENERIC -> after(jars(peer), entry -> !entry.matches(HAZELCAST));
             case OTHER -> after(jars(peer), entry -> true);
         };
@@ -58,6 +66,10 @@ public record ClassPaths(Path folder) {
                             + ". ./grid bench fetches them with Maven when it"
                             + " builds; leave this peer out with --peers, or run it once with the network.");
         }
+        return jarsIn(jars);
+    }
+
+    private static List<String> jarsIn(Path jars) {
         try (Stream<Path> files = Files.list(jars)) {
             return files.map(Path::toString)
                     .filter(file -> file.endsWith(".jar"))

@@ -9,7 +9,9 @@ import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.internal.JvmFlags;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,15 +27,22 @@ public final class Members implements AutoCloseable {
 
     private final List<Running> running = new ArrayList<>();
 
-    private Members() {}
+    private final Path config;
+    private final List<String> addresses;
+
+    private Members(Path config, List<String> addresses) {
+        this.config = config;
+        this.addresses = addresses;
+    }
 
     /** Returns when all have joined; none are started for a peer without a grid. */
-    public static Members start(Peer peer, Place place) {
-        Members members = new Members();
+    public static Members start(Peer peer, Place shared) throws IOException, SQLException {
+        Place place = peer == Peer.THROUGHLINE ? shared : shared.onOtherPorts();
+        Members members = new Members(place.shards().configFor(peer, place.addresses()), place.addresses());
         try {
             switch (peer.grid()) {
                 case NONE -> {}
-                case THROUGHLINE -> members.startThroughline(place);
+                case THROUGHLINE -> members.startThroughline(peer, place);
                 case UPSERT_16, UPSERT_271, EMPTY, PLAIN, GENERIC -> members.startPeer(peer, place);
                 case OTHER -> members.startOther(peer, place);
             }
@@ -63,6 +72,10 @@ public final class Members implements AutoCloseable {
             return JvmFlags.sharingCores(addresses.size());
         }
 
+        Place onOtherPorts() {
+            return new Place(folder, shards, FreeAddresses.take(addresses.size()), heap, connections, classPaths);
+        }
+
         int port(int member) {
             String address = addresses.get(member);
             return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
@@ -70,11 +83,15 @@ public final class Members implements AutoCloseable {
     }
 
     /** As {@code ./grid up} does: the first alone, the others once it has joined. */
-    private void startThroughline(Place place) {
+    private void startThroughline(Peer peer, Place place) {
         List<MemberProcess> processes = new ArrayList<>();
         for (int member = 0; member < place.addresses().size(); member++) {
-            String name = "member-" + (member + 1);
-            MemberProcessBuilder builder = MemberProcess.builder(place.shards().config())
+            String name = peer.id() + "-" + (member + 1);
+            MemberProcessBuilder builder = MemberProcess.builder(config)
+                    .classPath(place.classPaths().ofMember(peer).stream()
+                            .map(Path::of)
+                            .toList())
+                    .jvmOption(PeerFlags.LASTING_COMPILERS)
                     .name(name)
                     .home(place.folder().resolve(name))
                     .port(place.port(member))
@@ -109,7 +126,7 @@ public final class Members implements AutoCloseable {
                     PeerMember.class,
                     List.of(
                             peer.id(),
-                            place.shards().hazelcastYaml().toString(),
+                            config.resolve("hazelcast.yaml").toString(),
                             place.shards().throughlineYaml().toString(),
                             Integer.toString(place.port(member)),
                             Integer.toString(place.connections())),
@@ -144,6 +161,14 @@ public final class Members implements AutoCloseable {
             running.add(new Running(process.pid(), "", process));
             process.awaitLine("its start", READY_WITHIN);
         }
+    }
+
+    public Path throughlineYaml() {
+        return config.resolve("throughline.yaml");
+    }
+
+    public List<String> addresses() {
+        return addresses;
     }
 
     public List<Long> pids() {

@@ -29,6 +29,9 @@ final class PeerFlags {
             "java.sql/java.sql",
             "jdk.internal.jvmstat/sun.jvmstat.monitor");
 
+    /** A compiler thread that ended would take its CPU time along. */
+    static final String LASTING_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads";
+
     private PeerFlags() {}
 
     static List<String> of(Peer peer) {

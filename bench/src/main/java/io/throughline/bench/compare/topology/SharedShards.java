@@ -27,7 +27,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.postgresql.PGConnection;
 
@@ -39,9 +38,8 @@ public final class SharedShards implements AutoCloseable {
 
     private static final int COPY_ROWS = 1_000;
 
-    /** What the shipped hazelcast.yaml has one of for each partition. */
-    private static final Pattern PER_PARTITION =
-            Pattern.compile("((?:pool-size|partition\\.count|cleanup\\.operation\\.count): )\\d+");
+    /** Paused peers keep their connections. This is enough for all peers with the largest pools that the options allow. */
+    private static final String MAX_CONNECTIONS = "2000";
 
     /** Members get this map only when its peer is measured, because its change feed costs all peers some time. */
     private static final String KEPT_MAP = "  %s: {value-format: text, outside-writes: seen-at-once, keep-for: %dh}\n"
@@ -50,6 +48,8 @@ public final class SharedShards implements AutoCloseable {
     /** The Near Cache has a map of its own, so that other peers' puts cause no invalidations. */
     private static final String NEAR_MAP = "  %s: {value-format: text, max-value-bytes: %s}\n"
             .formatted(Peer.NEAR.map().name(), Peer.NEAR.map().maxValueBytes());
+
+    private static final String RESILIENT_MAP = NEAR_MAP.replace(Peer.NEAR.id(), Peer.RESILIENT.id());
 
     private final GridDirectory directory;
     private final LocalShards shards;
@@ -68,6 +68,7 @@ public final class SharedShards implements AutoCloseable {
         GridDirectory directory = GridDirectory.at(folder);
         LocalShards shards = LocalShards.start(LocalShardsConfig.in(directory.postgres())
                 .withShards(count)
+                .withSetting("max_connections", MAX_CONNECTIONS)
                 // Ctrl-C ends the step, and then everything in order.
                 .withStopAtExit(false));
         SharedShards started = new SharedShards(directory, shards);
@@ -84,17 +85,36 @@ public final class SharedShards implements AutoCloseable {
         return shards;
     }
 
-    /** Of throughline.yaml and hazelcast.yaml. */
-    public Path config() {
-        return directory.config();
+    /** Writes the configuration of a peer's members, creates its database if it has its own, and returns the folder. */
+    Path configFor(Peer peer, List<String> members) throws IOException, SQLException {
+        Path folder = Files.createDirectories(directory.path().resolve("config-" + peer.id()));
+        Path yaml = Files.writeString(
+                folder.resolve("throughline.yaml"),
+                peer.hasOwnDatabase()
+                        ? MemberFiles.inOwnDatabase(peer, settings)
+                        : Files.readString(throughlineYaml()));
+        Files.writeString(folder.resolve("hazelcast.yaml"), MemberFiles.hazelcastYaml(members, yaml, partitions()));
+        if (peer.hasOwnDatabase()) {
+            for (Shard shard : shards.shards()) {
+                try (Connection connection = shards.connect(shard.primary());
+                        Statement statement = connection.createStatement()) {
+                    statement.execute("CREATE DATABASE " + peer.id() + " OWNER throughline_owner");
+                }
+            }
+        }
+        return folder;
+    }
+
+    private int partitions() {
+        return new GridConfigReader().read(throughlineYaml()).partitions();
+    }
+
+    private Connection connect(Shard shard, Peer peer) throws SQLException {
+        return peer.hasOwnDatabase() ? shards.connect(shard.primary(), peer.id()) : shards.connect(shard.primary());
     }
 
     public Path throughlineYaml() {
         return directory.throughlineYaml();
-    }
-
-    public Path hazelcastYaml() {
-        return directory.hazelcastYaml();
     }
 
     private void configure(int partitions, List<String> members) throws IOException {
@@ -104,12 +124,11 @@ public final class SharedShards implements AutoCloseable {
         String objectsMap = "  " + objects.name() + ": {key-format: long, value-format: any, max-value-bytes: "
                 + objects.maxValueBytes() + "}\n";
         for (Path yaml : List.of(throughlineYaml(), files.migrationYaml())) {
-            String maps = withMap(Files.readString(yaml), objectsMap + NEAR_MAP);
+            String maps = withMap(Files.readString(yaml), objectsMap + NEAR_MAP + RESILIENT_MAP);
             Files.writeString(yaml, maps + "partitions: " + partitions + "\n");
         }
         Files.writeString(files.migrationYaml(), withMap(Files.readString(files.migrationYaml()), KEPT_MAP));
-        String hazelcast = Files.readString(hazelcastYaml());
-        Files.writeString(hazelcastYaml(), PER_PARTITION.matcher(hazelcast).replaceAll("$1" + partitions));
+
         Throughline.open(files.migrationYaml()).close();
         settings = Files.readString(throughlineYaml());
     }
@@ -127,7 +146,8 @@ public final class SharedShards implements AutoCloseable {
             try (Connection connection = shards.connect(all.get(shard).primary());
                     Statement statement = connection.createStatement()) {
                 truncateAll(statement);
-                for (Peer peer : peers) {
+                for (Peer peer :
+                        peers.stream().filter(each -> !each.hasOwnDatabase()).toList()) {
                     if (!peer.hasThroughlinesTable()) {
                         create(statement, peer, grid.database().credentials().user());
                     }
@@ -139,11 +159,21 @@ public final class SharedShards implements AutoCloseable {
         }
     }
 
-    private String settingsFor(List<Peer> peers) {
-        String yaml = peers.contains(Peer.STANDBYS) ? settings + "read: {from: standby}\n" : settings;
-        if (peers.contains(Peer.KEPT)) {
-            yaml = withMap(yaml, KEPT_MAP);
+    /** Does what {@link #prepare} cannot do for a peer with its own database, once its members have created the table. */
+    public void fillOwnDatabase(Peer peer, KeyNames names, StampedValues values) throws SQLException, IOException {
+        List<Shard> all = shards.shards();
+        for (int shard = 0; shard < all.size(); shard++) {
+            try (Connection connection = connect(all.get(shard), peer);
+                    Statement statement = connection.createStatement()) {
+                fill(connection, peer, names, values, partitions(), shard, all.size());
+                statement.execute("VACUUM (ANALYZE) " + table(peer));
+                statement.execute("CHECKPOINT");
+            }
         }
+    }
+
+    private String settingsFor(List<Peer> peers) {
+        String yaml = peers.contains(Peer.KEPT) ? withMap(settings, KEPT_MAP) : settings;
         if (!peers.contains(Peer.TABLE)) {
             return yaml;
         }
@@ -162,12 +192,12 @@ public final class SharedShards implements AutoCloseable {
         if (!peer.stores()) {
             return;
         }
-        int partitions = new GridConfigReader().read(throughlineYaml()).partitions();
+        int partitions = partitions();
         KeyNames deletable = new KeyNames("delete", count);
         KeyForm keys = KeyForm.of(peer.map().keyFormat());
         List<Shard> all = shards.shards();
         for (int shard = 0; shard < all.size(); shard++) {
-            try (Connection connection = shards.connect(all.get(shard).primary());
+            try (Connection connection = connect(all.get(shard), peer);
                     PreparedStatement statement =
                             connection.prepareStatement("DELETE FROM " + table(peer) + " WHERE key BETWEEN ? AND ?")) {
                 statement.setObject(1, keys.column(deletable.name(0)));
@@ -206,7 +236,9 @@ public final class SharedShards implements AutoCloseable {
 
     private static void truncateAll(Statement statement) throws SQLException {
         for (Peer peer : Peer.values()) {
-            if (isThere(statement, peer)) {
+            if (peer.hasOwnDatabase()) {
+                statement.execute("DROP DATABASE IF EXISTS " + peer.id() + " WITH (FORCE)");
+            } else if (isThere(statement, peer)) {
                 statement.execute("TRUNCATE " + table(peer));
             }
         }

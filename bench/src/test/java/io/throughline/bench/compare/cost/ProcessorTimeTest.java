@@ -45,4 +45,13 @@ final class ProcessorTimeTest {
     void a_process_that_is_gone_counts_nothing() {
         assertThat(ProcessorTime.of(List.of(Long.MAX_VALUE))).isZero();
     }
+
+    @Test
+    void the_compiler_threads_have_used_a_part_of_a_jvms_time() {
+        Assumptions.assumeTrue(Files.exists(Path.of("/proc/self/stat")), "counted on Linux only");
+
+        assertThat(ProcessorTime.ofTasks(ProcessorTime.compilerThreads(SELF.get(0))))
+                .isPositive()
+                .isLessThan(ProcessorTime.of(SELF));
+    }
 }

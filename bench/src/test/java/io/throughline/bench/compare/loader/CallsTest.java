@@ -347,4 +347,13 @@ final class CallsTest {
         assertThat(json.readValue(json.writeValueAsString(proof), ProofReport.class))
                 .isEqualTo(proof);
     }
+
+    @Test
+    void zipf_puts_stay_skewed_while_their_keys_are_being_put() {
+        Calls calls = calls(Workload.PUT_ZIPF);
+
+        // The first of 500 keys gets a seventh of the puts.
+        assertThat(Stream.generate(() -> next(calls)).limit(7_000).filter(call -> call.keys()[0] == 0))
+                .hasSizeBetween(700, 1_300);
+    }
 }

@@ -2,14 +2,17 @@ package io.throughline.bench.compare.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.throughline.bench.compare.peers.MainThread;
 import io.throughline.cli.CommandFailed;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,5 +81,24 @@ final class ChildJvmTest {
                             assertThat(failed.text()).contains("ended").contains(log().toString()));
         }
         assertThat(log()).content().contains("IllegalStateException: a pool can't be opened");
+    }
+
+    @Test
+    void only_the_process_that_has_the_cores_runs() {
+        Assumptions.assumeTrue(Files.exists(Path.of("/proc/self/stat")), "seen on Linux only");
+        try (ChildJvm first = start(Silent.class);
+                ChildJvm second = start(Silent.class)) {
+            Cores cores = new Cores();
+            cores.giveTo(Cores.identify(List.of(first.pid())));
+            cores.giveTo(Cores.identify(List.of(second.pid())));
+            await().until(() -> isPaused(first) && !isPaused(second));
+
+            cores.giveTo(Cores.identify(List.of(first.pid(), second.pid())));
+            await().until(() -> !isPaused(first) && !isPaused(second));
+        }
+    }
+
+    private static boolean isPaused(ChildJvm child) throws IOException {
+        return Files.readString(Path.of("/proc/" + child.pid() + "/stat")).contains(") T ");
     }
 }

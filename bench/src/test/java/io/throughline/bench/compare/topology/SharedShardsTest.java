@@ -11,7 +11,9 @@ import io.throughline.bench.compare.loader.ProofReport;
 import io.throughline.bench.compare.loader.StepOrder;
 import io.throughline.bench.compare.loader.StepReport;
 import io.throughline.bench.compare.loader.Workload;
+import io.throughline.bench.compare.peers.Increment;
 import io.throughline.bench.compare.peers.Peer;
+import io.throughline.bench.compare.peers.RowStatements;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import java.io.IOException;
@@ -138,6 +140,27 @@ final class SharedShardsTest {
             assertThat(proof.wrong())
                     .isNotEmpty()
                     .allSatisfy(finding -> assertThat(finding).contains(names.name(7)));
+        }
+    }
+
+    @Test
+    void a_counter_that_differs_from_the_acknowledged_increments_fails_the_proof() throws SQLException, IOException {
+        shards.prepare(List.of(Peer.JDBC), names, values);
+        try (LoaderProcess loader = loader(Peer.JDBC);
+                Connection primary =
+                        shards.shards().connect(shards.shards().shards().get(0).primary())) {
+            long acknowledged =
+                    loader.run(StepOrder.closed(Workload.COUNTER, 16, 100)).operations();
+            assertThat(loader.prove().holds()).isTrue();
+
+            new RowStatements(Peer.JDBC.schema()).increment(primary, Increment.KEY);
+
+            ProofReport proof = loader.prove();
+            assertThat(proof.holds()).isFalse();
+            assertThat(proof.wrong())
+                    .singleElement()
+                    .asString()
+                    .contains((acknowledged + 1) + " after " + acknowledged);
         }
     }
 

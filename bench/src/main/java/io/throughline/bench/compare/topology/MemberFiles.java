@@ -1,0 +1,49 @@
+package io.throughline.bench.compare.topology;
+
+import io.throughline.bench.compare.peers.Peer;
+import io.throughline.mapstore.writer.Membership;
+import io.throughline.member.config.HazelcastYaml;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Derives the configuration of a peer's members from what {@code ./grid up} writes. Stateless. */
+final class MemberFiles {
+
+    /** What the shipped hazelcast.yaml has one of for each partition. */
+    private static final Pattern PER_PARTITION =
+            Pattern.compile("((?:pool-size|partition\\.count|cleanup\\.operation\\.count): )\\d+");
+
+    /** With the default of 4 s, a member that is resumed would refuse calls until it has heard the others again. */
+    private static final String MAJORITY = """
+              split-brain-protection:
+                %s:
+                  enabled: true
+                  minimum-cluster-size: 2
+                  recently-active-split-brain-protection: {heartbeat-tolerance-millis: %d}
+            """.formatted(Membership.MAJORITY, Peer.LONGEST_PAUSE.toMillis() / 2);
+
+    private MemberFiles() {}
+
+    /** Returns the shipped hazelcast.yaml, but with a failure detection that bears the pauses between turns. */
+    static String hazelcastYaml(List<String> members, Path throughlineYaml, int partitions) {
+        long silence = Peer.LONGEST_PAUSE.toSeconds();
+        return PER_PARTITION
+                        .matcher(HazelcastYaml.forMembers(members, throughlineYaml))
+                        .replaceAll("$1" + partitions)
+                        .replaceFirst("(resolution\\.heartbeat\\.count: )\\d+", "$1" + 0)
+                        .replaceFirst(
+                                "( +hazelcast\\.)(max\\.no\\.heartbeat\\.seconds: )\\d+",
+                                "$1$2" + silence + "\n$1client.$2" + silence)
+                + MAJORITY;
+    }
+
+    /** Returns a throughline.yaml whose members create their own schema. It has only the keys that release 0.1.0 knows. */
+    static String inOwnDatabase(Peer peer, String throughlineYaml) {
+        return throughlineYaml
+                        .replace("database: {", "database: {name: " + peer.id() + ", ")
+                        .replaceAll("(?m)^(members:|whole-map-calls:|  objects:).*\n", "")
+                + "migration: {password-file: ../postgres/secrets/throughline_owner.password}\n"
+                + (peer == Peer.STANDBYS ? "read: {from: standby}\n" : "");
+    }
+}
