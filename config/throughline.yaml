@@ -83,6 +83,7 @@ shards:
 #   shared-commits: true
 #   combined-writes: true
 #   combined-processors: true
+#   member-reads: true
 #   store-pool: true
 #   coalesced-writes: true
 #   inline-backup-acks: true

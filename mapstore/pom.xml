@@ -68,6 +68,23 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Members in a test's own JVM, for grid-client's tests. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixture</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <includes>
+                <include>io/throughline/mapstore/fixture/*</include>
+                <include>io/throughline/mapstore/hazelcast/Partitions.class</include>
+                <include>io/throughline/mapstore/hazelcast/SideBySide*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- mapstore-…-all.jar: everything in one jar, under names of its own, to drop into a stock member. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

@@ -7,6 +7,8 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,10 @@ final class ClientMeters {
         REPLACE
     }
 
+    private record Labels(Operation operation, @Nullable ServedBy servedBy, String outcome) {}
+
     private final MeterRegistry registry;
+    private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
     private final LongAdder fallbacks = new LongAdder();
 
     ClientMeters(MeterRegistry registry) {
@@ -47,13 +52,19 @@ final class ClientMeters {
         if (servedBy == ServedBy.SHARD) {
             fallbacks.increment();
         }
-        Timer.builder("throughline.client.operation")
+        Labels labels = new Labels(operation, servedBy, outcome(failure));
+        Timer known = timers.get(labels); // computeIfAbsent may lock even if the timer is known.
+        Timer timer = known == null ? timers.computeIfAbsent(labels, this::register) : known;
+        timer.record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS);
+    }
+
+    private Timer register(Labels labels) {
+        return Timer.builder("throughline.client.operation")
                 .description("operations of the resilient map")
-                .tag("operation", lower(operation))
-                .tag("served", servedBy == null ? "none" : lower(servedBy))
-                .tag("outcome", outcome(failure))
-                .register(registry)
-                .record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS);
+                .tag("operation", lower(labels.operation()))
+                .tag("served", labels.servedBy() == null ? "none" : lower(labels.servedBy()))
+                .tag("outcome", labels.outcome())
+                .register(registry);
     }
 
     /** Operations so far that a shard answered. */

@@ -86,10 +86,14 @@ final class Fallbacks implements AutoCloseable {
 
     /** @throws RefusedException if this client has been closed */
     void refuseIfClosed() {
-        if (timer.isShutdown()) {
+        if (isClosed()) {
             throw new RefusedException(
                     ErrorCode.CLIENT_CLOSED, "this client has been closed. Nothing was sent. Open another.", null);
         }
+    }
+
+    boolean isClosed() {
+        return timer.isShutdown();
     }
 
     FallbackConfig config() {

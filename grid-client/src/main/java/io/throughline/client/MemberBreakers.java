@@ -68,9 +68,19 @@ final class MemberBreakers {
     @Nullable
     Permit ask(Object key, String shard, Work work) {
         UUID owner = ownerOf(key);
-        CircuitBreaker breaker =
-                breakers.get(new Place(owner, shard, work), place -> CircuitBreaker.of(place.toString(), config));
+        CircuitBreaker breaker = breakerOf(new Place(owner, shard, work));
         return breaker.tryAcquirePermission() ? new Permit(breaker, owner) : null;
+    }
+
+    /** Returns null unless the breaker is closed. Such a permit is never a probe, so it need not be given back. */
+    @Nullable
+    Permit askIfWell(UUID member, String shard, Work work) {
+        Permit permit = new Permit(breakerOf(new Place(member, shard, work)), member);
+        return permit.state == CircuitBreaker.State.CLOSED ? permit : null;
+    }
+
+    private CircuitBreaker breakerOf(Place place) {
+        return breakers.get(place, first -> CircuitBreaker.of(first.toString(), config));
     }
 
     /** Whether the member that was asked still owns the key: else another may have been asked after it. */
@@ -107,6 +117,13 @@ final class MemberBreakers {
             this.breaker = breaker;
             this.state = breaker.getState();
             this.member = member;
+        }
+
+        /** Each key of a message counts, or one slow key would weigh as much as all the others. */
+        void answered(int keys) {
+            for (int key = 0; key < Math.min(keys, CALLS); key++) {
+                answered();
+            }
         }
 
         void answered() {

@@ -67,6 +67,11 @@ final class Overlay {
         return evicting.containsKey(entry) || recent.getIfPresent(entry) != null;
     }
 
+    /** Tells whether the key may be read from the cache, without an eviction first. */
+    boolean trustsCache(String map, Object key) {
+        return !has(map, key) && owedEviction(map, key) == null;
+    }
+
     long size() {
         return recent.estimatedSize();
     }

@@ -11,6 +11,7 @@ import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.DirectOutcome;
 import io.throughline.mapstore.direct.DirectRead;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
+import io.throughline.mapstore.hazelcast.access.MemberReader;
 import io.throughline.mapstore.hazelcast.access.NearCopies;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.KeyOutcomes;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private final IMap<Object, Object> map;
     private final CacheReader cache;
     private final @Nullable NearCopies near;
+    private final @Nullable MemberReader reader;
     private final DirectMap rows;
     private final RowObjects objects;
     private final Fallbacks fallbacks;
@@ -71,6 +74,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
             this.cache = CacheReader.of(hazelcast, map);
         }
         this.objects = new RowObjects(rows, Serialization.of(hazelcast, map), fallbacks.deserializers());
+        this.reader = MemberReader.of(hazelcast, name, near);
         this.rows = rows;
         this.fallbacks = fallbacks;
         this.members = new ThroughMembers(map, cache, objects, fallbacks);
@@ -240,7 +244,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private CompletableFuture<Reading<V>> startGet(K key) {
         DirectRead read = rows().read(objects.key(key));
         Reading<V> copy = nearCopy(read);
-        return copy == null ? started(read) : CompletableFuture.completedFuture(copy);
+        return copy == null ? started(read, Duration.ZERO) : CompletableFuture.completedFuture(copy);
     }
 
     /** Returns null unless the Near Cache has the key and may answer for it. */
@@ -258,10 +262,11 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         return new Reading<>((V) copy.value(), ServedBy.CACHE);
     }
 
-    private CompletableFuture<Reading<V>> started(DirectRead read) {
+    private CompletableFuture<Reading<V>> started(DirectRead read, Duration waited) {
         return measured(
                 Operation.GET,
-                members.get(new ResilientRead<V>(map.getName(), cache, read, objects, fallbacks).start(), read),
+                members.get(new ResilientRead<V>(map.getName(), cache, read, objects, fallbacks).start(waited), read),
+                waited,
                 Reading::servedBy);
     }
 
@@ -336,7 +341,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private CompletableFuture<Map<K, Outcome<ServedBy>>> startPutEach(Map<K, ? extends V> entries) {
         SideBySide<K, ServedBy> puts = new SideBySide<>(fallbacks);
-        entries.forEach((key, value) -> addOrRefuse(puts, key, () -> add(puts, key, value)));
+        entries.forEach((key, value) -> addOrRefuse(puts::add, key, () -> add(puts, key, value)));
         return each(puts.start());
     }
 
@@ -347,32 +352,32 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<Map<K, Reading<V>>> startGetAll(Collection<K> keys) {
-        SideBySide<K, Reading<V>> reads = new SideBySide<>(fallbacks);
+        ManyReads<K, V> reads = new ManyReads<>(map.getName(), reader, objects, fallbacks, this::started);
         keys.forEach(key -> add(reads, key));
         return all(reads.start());
     }
 
     private CompletableFuture<Map<K, Outcome<Reading<V>>>> startGetEach(Collection<K> keys) {
-        SideBySide<K, Reading<V>> reads = new SideBySide<>(fallbacks);
-        keys.forEach(key -> addOrRefuse(reads, key, () -> add(reads, key)));
+        ManyReads<K, V> reads = new ManyReads<>(map.getName(), reader, objects, fallbacks, this::started);
+        keys.forEach(key -> addOrRefuse(reads::add, key, () -> add(reads, key)));
         return each(reads.start());
     }
 
-    private void add(SideBySide<K, Reading<V>> reads, K key) {
+    private void add(ManyReads<K, V> reads, K key) {
         DirectRead read = rows().read(objects.key(key));
         Reading<V> copy = nearCopy(read);
         if (copy == null) {
-            reads.add(key, read.shard(), () -> started(read), read::refused);
+            reads.add(key, read);
         } else {
             reads.addAnswered(key, copy);
         }
     }
 
-    private static <K, T> void addOrRefuse(SideBySide<K, T> operations, K key, Runnable add) {
+    private static <K> void addOrRefuse(BiConsumer<K, RefusedException> refuse, K key, Runnable add) {
         try {
             add.run();
         } catch (RefusedException invalid) {
-            operations.add(key, invalid);
+            refuse.accept(key, invalid);
         }
     }
 
@@ -419,7 +424,12 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private <T> CompletableFuture<T> measured(
             Operation operation, CompletableFuture<T> started, Function<T, ServedBy> servedBy) {
-        long begun = System.nanoTime();
+        return measured(operation, started, Duration.ZERO, servedBy);
+    }
+
+    private <T> CompletableFuture<T> measured(
+            Operation operation, CompletableFuture<T> started, Duration waited, Function<T, ServedBy> servedBy) {
+        long begun = System.nanoTime() - waited.toNanos();
         return started.whenComplete((result, failure) ->
                 fallbacks.meters().done(operation, begun, failure == null ? servedBy.apply(result) : null, failure));
     }

@@ -6,6 +6,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.direct.DirectRead;
 import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,23 +36,30 @@ final class ResilientRead<V> {
         this.sending = new Sending(fallbacks.config().directTimeout());
     }
 
-    CompletableFuture<Reading<V>> start() {
+    /** @param waited for how long a read message has waited for the key's member already */
+    CompletableFuture<Reading<V>> start(Duration waited) {
         if (fallbacks.overlay().has(map, read.key())) {
             fromTheShard(null, true);
             return result;
         }
-        Permit permit = fallbacks.breakers().ask(read.key(), read.shard(), Work.READ);
+        MemberBreakers breakers = fallbacks.breakers();
+        Duration patience = fallbacks.config().cacheTimeout().minus(waited);
+        if (patience.toNanos() <= 0) {
+            fromTheShard(breakers.askIfWell(breakers.ownerOf(read.key()), read.shard(), Work.READ), false);
+            return result;
+        }
+        Permit permit = breakers.ask(read.key(), read.shard(), Work.READ);
         if (permit == null) {
             fromTheShard(null, false);
         } else {
-            fromTheCache(permit);
+            fromTheCache(permit, patience);
         }
         return result;
     }
 
-    private void fromTheCache(Permit permit) {
+    private void fromTheCache(Permit permit, Duration patience) {
         CompletableFuture<Object> answer = send();
-        Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> timedOut(permit));
+        Future<?> timeout = fallbacks.after(patience, () -> timedOut(permit));
         Stages.whenDone(answer, (value, failure) -> {
             timeout.cancel(false);
             if (failure == null) {

@@ -35,6 +35,17 @@ record RowObjects(DirectMap rows, Serialization serialization, Executor deserial
                 : CompletableFuture.completedFuture(answer.apply((V) value));
     }
 
+    /** An object may wait for its Compact schema, which Hazelcast's own threads must not do. */
+    Executor whereValuesMayBeRead() {
+        return rows.hasSerializedValues() || rows.hasRecords() ? deserializers : Runnable::run;
+    }
+
+    /** Must run on {@link #whereValuesMayBeRead}. */
+    @SuppressWarnings("unchecked") // The caller has named the type of the map's values as V.
+    <V> Reading<V> fromMember(@Nullable Serialized value) {
+        return new Reading<>(value == null ? null : (V) toObject(value), ServedBy.CACHE);
+    }
+
     /** A record from the shard is serialized first, so that the application gets the same class as from a member. */
     private Object toObject(Object value) {
         return serialization.deserialize(value instanceof Serialized bytes ? bytes : serialization.serialize(value));

@@ -4,11 +4,11 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.config.FallbackConfig;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +29,18 @@ final class SideBySide<K, T> {
         RefusedException of(ErrorCode code, String what, String wayOut, @Nullable Throwable cause);
     }
 
-    private record Waiting<T>(Supplier<CompletableFuture<T>> operation, Refusal refusal, CompletableFuture<T> result) {}
+    private record Waiting<T>(
+            Supplier<CompletableFuture<T>> operation,
+            Refusal refusal,
+            CompletableFuture<T> result,
+            boolean inProgress) {}
 
     /** At each shard. */
     private static final int AT_ONCE = 64;
 
     private final Fallbacks fallbacks;
     private final Map<K, CompletableFuture<T>> results = new LinkedHashMap<>();
-    private final Map<String, Row> rows = new HashMap<>();
+    private final Map<String, Row> rows = new ConcurrentHashMap<>();
 
     SideBySide(Fallbacks fallbacks) {
         this.fallbacks = fallbacks;
@@ -46,8 +50,31 @@ final class SideBySide<K, T> {
     void add(K key, String shard, Supplier<CompletableFuture<T>> operation, Refusal refusal) {
         CompletableFuture<T> result = new CompletableFuture<>();
         if (results.putIfAbsent(key, result) == null) {
-            rows.computeIfAbsent(shard, name -> new Row()).waiting.add(new Waiting<>(operation, refusal, result));
+            rows.computeIfAbsent(shard, name -> new Row())
+                    .waiting
+                    .add(new Waiting<>(operation, refusal, result, false));
         }
+    }
+
+    /** Returns the key's result, which the caller must complete or pass to {@link #startLater}, or null if the key was added before. */
+    @Nullable
+    CompletableFuture<T> addForLater(K key) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        return results.putIfAbsent(key, result) == null ? result : null;
+    }
+
+    /**
+     * Any thread may call this, after {@link #start}.
+     *
+     * @param inProgress whether a member has been asked already, so that a client which is closing must still finish the operation
+     */
+    void startLater(
+            CompletableFuture<T> result,
+            String shard,
+            Supplier<CompletableFuture<T>> operation,
+            Refusal refusal,
+            boolean inProgress) {
+        rows.computeIfAbsent(shard, name -> new Row()).join(new Waiting<>(operation, refusal, result, inProgress));
     }
 
     /** One that need not be sent. */
@@ -72,13 +99,24 @@ final class SideBySide<K, T> {
         private final FallbackConfig config = fallbacks.config();
         private final Queue<Waiting<T>> waiting = new ArrayDeque<>();
         /** Half of the lane's queue is left to others. */
-        private int free = Math.min(AT_ONCE, config.connections() + config.queueLimit() / 2);
+        private final int places = Math.min(AT_ONCE, config.connections() + config.queueLimit() / 2);
 
+        private int free = places;
         private boolean starting;
         private volatile long signOfLifeNanos;
 
         void start() {
             signOfLifeNanos = System.nanoTime(); // to check many takes its time
+            startMore();
+        }
+
+        void join(Waiting<T> late) {
+            synchronized (this) {
+                if (free == places && waiting.isEmpty()) {
+                    signOfLifeNanos = System.nanoTime(); // A shard that was not asked has not been silent.
+                }
+                waiting.add(late);
+            }
             startMore();
         }
 
@@ -122,7 +160,9 @@ final class SideBySide<K, T> {
 
         private CompletableFuture<T> begin(Waiting<T> next) {
             try {
-                fallbacks.refuseIfClosed();
+                if (!next.inProgress) {
+                    fallbacks.refuseIfClosed();
+                }
                 return next.operation.get();
             } catch (RuntimeException notBegun) {
                 return CompletableFuture.failedFuture(notBegun);

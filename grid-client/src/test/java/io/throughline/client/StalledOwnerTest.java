@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +63,28 @@ class StalledOwnerTest {
                 .filter(key -> grid.ownerOf(key).equals(owner))
                 .limit(count)
                 .toList();
+    }
+
+    @Test
+    void a_getAll_reads_the_stalled_members_keys_from_their_shards_and_the_others_from_memory() {
+        List<String> stalled = keysOf(grid.member(2), 100);
+        List<String> others = keysOf(grid.member(1), 10);
+        List<String> keys = Stream.concat(stalled.stream(), others.stream()).toList();
+        try (TestClient reader = TestClient.of(grid, "fallback: {cache-timeout: 2s}\n")) {
+            ResilientMap<String> map = reader.kv();
+            grid.client().getMap("kv").setAll(keys.stream().collect(Collectors.toMap(key -> key, key -> key)));
+            grid.member(2).pause();
+
+            assertThat(map.getAll(keys))
+                    .allSatisfy((key, reading) -> assertThat(reading)
+                            .isEqualTo(new Reading<>(key, others.contains(key) ? ServedBy.CACHE : ServedBy.SHARD)));
+            assertThat(reader.meters()
+                            .get("throughline.client.breakers.open")
+                            .gauge()
+                            .value())
+                    .isPositive();
+            grid.restore();
+        }
     }
 
     @Test

@@ -179,6 +179,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Lets the queued entry processors of a partition share one commit.",
             "Each increment of a counter waits for a commit of its own."),
+    MEMBER_READS(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Reads all keys that a resilient Java map's getAll has for this member from one message.",
+            "The resilient map sends a get for each key."),
     STORE_POOL(
             Kind.SPEED_UP,
             LackedBy.NONE,

@@ -36,6 +36,10 @@ public final class DirectRead {
         return row.table().has(Table.Trait.PLAIN);
     }
 
+    public int partition() {
+        return row.partition();
+    }
+
     public String shard() {
         return row.shard();
     }

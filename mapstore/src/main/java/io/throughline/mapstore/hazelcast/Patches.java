@@ -29,6 +29,7 @@ import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.GatheredHits;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
+import io.throughline.mapstore.hazelcast.speedup.MemberReads;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.List;
 import java.util.Objects;
@@ -209,7 +210,10 @@ public final class Patches implements AutoCloseable {
                         Patch.STACKED_PUT_ALL);
             }
         }
-        gatherHits(new MemoryHits(engine, directHits), counts);
+        MemoryHits memory = new MemoryHits(engine, directHits);
+        gatherHits(memory, counts);
+        install(Patch.MEMBER_READS, hooks -> MemberReads.putInto(hooks.messages(), engine, memory, counts, mapLanes));
+        states.missingWithout(Patch.MEMBER_READS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
         EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),

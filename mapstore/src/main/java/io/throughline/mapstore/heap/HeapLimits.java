@@ -109,6 +109,11 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
         return (int) Math.min(8 << 20, heap / 128);
     }
 
+    /** The values and operations of unfinished read messages. Beyond this, their keys are left to single gets. */
+    public long readMessages() {
+        return heap / 64;
+    }
+
     /** Answers that clients have not read yet. */
     public long answers() {
         return share(4);

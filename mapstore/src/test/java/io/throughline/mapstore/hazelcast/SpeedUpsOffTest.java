@@ -23,13 +23,16 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.MemberReader;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -175,6 +178,7 @@ class SpeedUpsOffTest {
             case SHARED_COMMITS -> sharesCommits(grid, kv);
             case COMBINED_WRITES -> combines(grid, () -> kv.setAsync(hot, "v"));
             case COMBINED_PROCESSORS -> combines(grid, () -> kv.submitToKey(hot, entry -> entry.setValue("v")));
+            case MEMBER_READS -> answersReadMessages(grid);
             case STORE_POOL ->
                 !(PrivateFields.get(
                                 StackingExecutor.class,
@@ -222,6 +226,21 @@ class SpeedUpsOffTest {
         long before = poolTasks(grid);
         IntStream.range(0, CALLS).forEach(number -> kv.get("absent-" + number));
         return poolTasks(grid) - before < CALLS / 2;
+    }
+
+    private static boolean answersReadMessages(EmbeddedGrid grid) {
+        HazelcastInstance client = grid.newClient();
+        try {
+            MemberReader reader = Objects.requireNonNull(MemberReader.of(client, "kv", null));
+            UUID owner = grid.member(0).getCluster().getLocalMember().getUuid();
+            List<String> keys = List.of(grid.keyOn(grid.member(0), SHARD));
+            boolean answers =
+                    reader.read(owner, keys, Duration.ofMinutes(1)).join().get(0) != null;
+            assertThat(reader.canAsk(owner)).isEqualTo(answers);
+            return answers;
+        } finally {
+            client.shutdown();
+        }
     }
 
     private static long poolTasks(EmbeddedGrid grid) {

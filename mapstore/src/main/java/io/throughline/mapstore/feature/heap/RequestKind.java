@@ -27,6 +27,7 @@ import com.hazelcast.client.impl.protocol.codec.TransactionalMapPutCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionCommitCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionPrepareCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionRollbackCodec;
+import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 
 /** What a client's request means for the heap. */
 enum RequestKind {
@@ -47,6 +48,7 @@ enum RequestKind {
         return switch (messageType) {
             case MapGetCodec.REQUEST_MESSAGE_TYPE,
                     MapGetAllCodec.REQUEST_MESSAGE_TYPE,
+                    ReadMessage.TYPE,
                     MapGetEntryViewCodec.REQUEST_MESSAGE_TYPE,
                     MapContainsKeyCodec.REQUEST_MESSAGE_TYPE,
                     MapFetchEntriesCodec.REQUEST_MESSAGE_TYPE,

@@ -33,6 +33,14 @@ public final class NearCopies {
     /** @param value deserialized, or null if the key is absent */
     public record Copy(@Nullable Object value) {}
 
+    /** The place for a copy. It never expires, so it must be ended. */
+    @FunctionalInterface
+    interface Reservation {
+        Reservation NONE = (answered, value) -> {};
+
+        void end(boolean answered, @Nullable Object value);
+    }
+
     private final NearCacheManager nearCaches;
     private final String map;
     private final SerializationService serialization;
@@ -108,36 +116,34 @@ public final class NearCopies {
     /** Asks the key's owner as {@link CacheReader#ofSerialized} does, and keeps a copy of the answer. */
     public CompletableFuture<Object> load(Object key) {
         Data data = serialization.toData(key);
-        NearCache<Object, Object> copies = current();
-        if (copies == null) {
-            return owners.get(data);
-        }
-        long reservation = copies.tryReserveForUpdate(data, data, NearCache.UpdateSemantic.READ_UPDATE);
-        if (reservation == NearCacheRecord.NOT_RESERVED) {
-            return owners.get(data);
-        }
+        Reservation copy = reserve(data);
         try {
             return owners.get(data)
-                    .whenCompleteAsync(
-                            (value, failure) -> keep(copies, data, reservation, value, failure), Runnable::run);
+                    .whenCompleteAsync((value, failure) -> copy.end(failure == null, value), Runnable::run);
         } catch (RuntimeException notSent) {
-            copies.invalidate(data);
+            copy.end(false, null);
             throw notSent;
         }
     }
 
-    private static void keep(
-            NearCache<Object, Object> copies,
-            Data key,
-            long reservation,
-            @Nullable Object value,
-            @Nullable Throwable failure) {
-        if (failure == null) {
-            copies.tryPublishReserved(
-                    key, value == null ? null : Serialization.forHazelcast(value), reservation, false);
-        } else {
-            copies.invalidate(key); // A reservation never expires.
+    /** Must be called before the key's read is sent. */
+    Reservation reserve(Data key) {
+        NearCache<Object, Object> copies = current();
+        if (copies == null) {
+            return Reservation.NONE;
         }
+        long reservation = copies.tryReserveForUpdate(key, key, NearCache.UpdateSemantic.READ_UPDATE);
+        if (reservation == NearCacheRecord.NOT_RESERVED) {
+            return Reservation.NONE;
+        }
+        return (answered, value) -> {
+            if (answered) {
+                copies.tryPublishReserved(
+                        key, value == null ? null : Serialization.forHazelcast(value), reservation, false);
+            } else {
+                copies.invalidate(key);
+            }
+        };
     }
 
     public void drop(Object key) {

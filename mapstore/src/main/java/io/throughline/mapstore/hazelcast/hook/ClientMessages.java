@@ -25,6 +25,8 @@ public final class ClientMessages {
     public enum Stage {
         /** Puts the heap's gate on the connection of a client that logs in. */
         HEAP_GATE,
+        /** Serves the read messages of resilient clients. */
+        MEMBER_READS,
         /** Finishes the XA branches of other connections. */
         XA_BRANCHES,
         /** Keeps the evictions of resilient clients and tools from deleting rows. */

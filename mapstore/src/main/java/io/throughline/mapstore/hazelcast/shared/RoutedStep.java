@@ -26,12 +26,14 @@ public record RoutedStep(IMapOpStep step, Route route) implements IMapOpStep {
     }
 
     public static Step<?> unwrap(Step<?> step) {
-        return step instanceof RoutedStep routed ? routed.step : step;
+        return step instanceof RoutedStep routed ? unwrap(routed.step) : step;
     }
 
     /** Returns a replacement for the current step that stays on the current step's route, if it has one. */
     public static Step<?> replace(Step<?> current, IMapOpStep replacement) {
-        return current instanceof RoutedStep routed ? new RoutedStep(replacement, routed.route) : replacement;
+        return current instanceof RoutedStep routed
+                ? new RoutedStep((IMapOpStep) replace(routed.step, replacement), routed.route)
+                : replacement;
     }
 
     /**

@@ -1,0 +1,376 @@
+package io.throughline.client;
+
+import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
+import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
+import com.hazelcast.core.EntryView;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.MapInterceptor;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import com.hazelcast.transaction.TransactionContext;
+import com.hazelcast.transaction.TransactionOptions;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.NearCaches;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.HeldRow;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.shared.ReadMessage;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The resilient map's getAll, which sends one message to each member. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class MemberReadsTest {
+
+    private static final String MAPS = """
+            maps:
+              kv: {value-format: text}
+              ending: {value-format: text, entry-ttl: row}
+              plain: {value-format: text, semantics: plain}
+              kept: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}
+              objects: {value-format: any}
+              near: {value-format: text}
+              intercepted: {value-format: text}
+            """;
+
+    /** One for each member, and a few for heartbeats and whatever else the client sends meanwhile. */
+    private static final int FEW_MESSAGES = 20;
+
+    private GridDatabase database;
+    private EmbeddedGrid grid;
+    private HazelcastInstance client;
+    private ResilientGrid resilient;
+    private ResilientMap<String> kv;
+
+    @BeforeAll
+    void start(GridDatabase empty) {
+        database = empty;
+        grid = EmbeddedGrid.start(database, 2, yaml -> yaml.replace(database.maps(), MAPS));
+        grid.kv().get("assigns the partitions");
+        grid.awaitSafe();
+        client = grid.newClient(config -> {
+            config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
+            NearCaches.enable(config, "near");
+        });
+        resilient = open(TestClient.PATIENT);
+        kv = resilient.map("kv");
+        awaitFewMessages();
+    }
+
+    @AfterAll
+    void stop() {
+        resilient.close();
+        client.shutdown();
+        grid.close();
+    }
+
+    private ResilientGrid open(String settings) {
+        return ResilientGrid.open(
+                client,
+                database.settings(settings + database.yaml(database.hosts()) + MAPS),
+                new SimpleMeterRegistry());
+    }
+
+    /** The client learns of the members and their partitions in its own time. */
+    private void awaitFewMessages() {
+        await().atMost(Duration.ofMinutes(1)).until(() -> messagesOf(() -> kv.getAll(newKeys(100))) < FEW_MESSAGES);
+    }
+
+    private long messagesOf(Runnable calls) {
+        var ids = ((ClientInvocationServiceImpl) ((HazelcastClientProxy) client).client.getInvocationService())
+                .getCallIdSequence();
+        long before = ids.getLastCallId();
+        calls.run();
+        return ids.getLastCallId() - before;
+    }
+
+    private static List<String> newKeys(int count) {
+        return Stream.generate(() -> UUID.randomUUID().toString()).limit(count).toList();
+    }
+
+    private List<String> stored(String map, int count, Function<String, Object> valueOf) {
+        List<String> keys = newKeys(count);
+        grid.member(0).getMap(map).setAll(keys.stream().collect(Collectors.toMap(key -> key, valueOf)));
+        return keys;
+    }
+
+    /** A key that is alone at its member would be sent as a single get. */
+    private List<String> withCompany(String key) {
+        return Stream.concat(Stream.of(key), grid.keysOn(ownerOf(key), "shard-2", key, 10).stream())
+                .toList();
+    }
+
+    private HazelcastInstance ownerOf(String key) {
+        return grid.ownersOf(key).get(0);
+    }
+
+    private void dropCopies(String map) {
+        new MemberMaps(MemberInternals.of(grid.member(0))).dropCopies(map);
+    }
+
+    private static <V> Reading<V> cached(@Nullable V value) {
+        return new Reading<>(value, ServedBy.CACHE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv", "ending", "plain", "kept", "objects", "near"})
+    void hits_misses_and_absent_keys_come_in_their_order_with_few_messages(String map) {
+        Function<String, Object> valueOf = key -> map.equals("objects")
+                ? GenericRecordBuilder.compact("new-to-the-client")
+                        .setString("key", key)
+                        .build()
+                : key;
+        List<String> present = new ArrayList<>(stored(map, 150, valueOf));
+        dropCopies(map);
+        present.addAll(stored(map, 100, valueOf));
+        Map<String, Reading<Object>> expected = new TreeMap<>();
+        present.forEach(key -> expected.put(key, cached(valueOf.apply(key))));
+        newKeys(50).forEach(key -> expected.put(key, cached(null)));
+
+        assertThat(messagesOf(() ->
+                        assertThat(resilient.map(map).getAll(expected.keySet())).containsExactlyEntriesOf(expected)))
+                .isLessThan(FEW_MESSAGES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ending", "plain"})
+    void a_loaded_entry_ends_with_its_row(String map) {
+        String key = Partitions.newKey(client);
+        resilient.map(map).put(key, "v", Duration.ofHours(1));
+        long end = client.getMap(map).getEntryView(key).getExpirationTime();
+        dropCopies(map);
+
+        await().untilAsserted(() -> {
+            assertThat(resilient.map(map).getAll(withCompany(key))).containsEntry(key, cached("v"));
+            assertThat(client.getMap(map).getEntryView(key))
+                    .isNotNull()
+                    .matches(view -> Math.abs(view.getExpirationTime() - end) < 60_000);
+        });
+    }
+
+    @Test
+    void answers_become_near_copies_and_the_clients_own_put_replaces_them() {
+        ResilientMap<String> near = resilient.map("near");
+        List<String> keys = stored("near", 50, key -> "old");
+        await().until(() -> messagesOf(() -> near.getAll(keys)) == 0);
+
+        near.put(keys.get(0), "new");
+
+        assertThat(near.getAll(keys)).containsEntry(keys.get(0), cached("new"));
+    }
+
+    @Test
+    void a_slow_partition_sends_only_its_own_key_to_the_shard_and_the_overlay_keeps_it_there() throws Exception {
+        String key = Partitions.newKey(client);
+        grid.kv().set(key, "old");
+        List<String> keys = withCompany(key);
+        try (ResilientGrid hasty = open("fallback: {cache-timeout: 2s, overlay: 1m}\n");
+                HeldRow held = HeldRow.of(database, SHARD, key)) {
+            var put = grid.kv().setAsync(key, "new").toCompletableFuture();
+            Partitions.awaitOperations(ownerOf(key), key, 1);
+
+            assertThat(hasty.map("kv").getAll(keys))
+                    .allSatisfy((each, reading) -> assertThat(reading)
+                            .isEqualTo(each.equals(key) ? new Reading<>("old", ServedBy.SHARD) : cached(null)));
+
+            held.letGo();
+            put.join();
+            assertThat(hasty.map("kv").getAll(keys)).containsEntry(key, new Reading<>("new", ServedBy.SHARD));
+        }
+    }
+
+    @Test
+    void a_read_waits_for_the_put_that_its_client_has_sent_before() throws Exception {
+        String key = Partitions.newKey(client);
+        grid.kv().set(key, "old", 1, TimeUnit.HOURS);
+        List<String> keys = withCompany(key);
+        try (HeldRow held = HeldRow.of(database, SHARD, key)) {
+            var unused = client.getMap("kv").setAsync(key, "new");
+            var read = kv.getAllAsync(keys).toCompletableFuture();
+            Partitions.awaitOperations(ownerOf(key), key, 2);
+            held.letGo();
+
+            assertThat(read.join()).containsEntry(key, cached("new"));
+        }
+    }
+
+    @Test
+    void a_slow_load_neither_outlives_an_eviction_nor_prolongs_its_time_to_live() throws Exception {
+        String evicted = Partitions.newKey(client);
+        String staying = Partitions.neighbourOf(client, evicted);
+        HazelcastInstance owner = ownerOf(evicted);
+        grid.kv().setAll(Map.of(evicted, "v", staying, "v"));
+        dropCopies("kv");
+        try (Connection holder = database.connect(SHARD);
+                Statement lock = holder.createStatement()) {
+            lock.execute("BEGIN; LOCK TABLE kv.entries");
+            var read = kv.getAllAsync(List.of(evicted, staying)).toCompletableFuture();
+            Partitions.awaitOperations(owner, evicted, 1);
+            long loading = System.currentTimeMillis();
+            var eviction = Partitions.inBackground(() -> grid.kv().evict(evicted));
+            Partitions.awaitOperations(owner, evicted, 2);
+            Thread.sleep(1_100); // Hazelcast keeps whole seconds.
+            lock.execute("COMMIT");
+
+            assertThat(read.join().values()).containsOnly(cached("v"));
+            eviction.get();
+            assertThat(Partitions.inMemory(owner, evicted)).isNull();
+            EntryView<String, String> entry = grid.kv().getEntryView(staying);
+            assertThat(entry == null ? 0 : entry.getExpirationTime() - entry.getTtl())
+                    .isLessThanOrEqualTo(loading);
+        }
+    }
+
+    @Test
+    void a_key_that_a_transaction_has_locked_waits_for_its_commit() {
+        String key = Partitions.newKey(client);
+        grid.kv().set(key, "old");
+        // With two phases, the lock would block reads only during the commit.
+        TransactionContext transaction = grid.member(0)
+                .newTransactionContext(
+                        new TransactionOptions().setTransactionType(TransactionOptions.TransactionType.ONE_PHASE));
+        transaction.beginTransaction();
+        transaction.getMap("kv").getForUpdate(key);
+        transaction.getMap("kv").set(key, "new");
+
+        var read = kv.getAllAsync(withCompany(key)).toCompletableFuture();
+        Partitions.awaitOperations(ownerOf(key), key, 1);
+        transaction.commitTransaction();
+
+        assertThat(read.join()).containsEntry(key, cached("new"));
+    }
+
+    @Test
+    void an_interceptor_sees_present_and_absent_keys() {
+        List<String> keys = new ArrayList<>(stored("intercepted", 10, key -> "v"));
+        keys.addAll(newKeys(10));
+        grid.member(0).getMap("intercepted").addInterceptor(new Brackets());
+
+        assertThat(resilient.map("intercepted").getAll(keys).values()).containsOnly(cached("[v]"), cached("[null]"));
+    }
+
+    private static final class Brackets implements MapInterceptor {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public Object interceptGet(Object value) {
+            return "[" + value + "]";
+        }
+
+        @Override
+        public void afterGet(Object value) {}
+
+        @Override
+        public Object interceptPut(Object old, Object value) {
+            return value;
+        }
+
+        @Override
+        public void afterPut(Object value) {}
+
+        @Override
+        public Object interceptRemove(Object value) {
+            return value;
+        }
+
+        @Override
+        public void afterRemove(Object value) {}
+    }
+
+    @Test
+    void a_damaged_row_fails_with_its_code_and_its_neighbour_is_read() {
+        String damaged = Partitions.newKey(client);
+        String neighbour = Partitions.neighbourOf(client, damaged);
+        grid.member(0).getMap("objects").setAll(Map.of(damaged, "v", neighbour, "v"));
+        database.execute(SHARD, "UPDATE objects.entries SET value = 'x' WHERE key = '" + damaged + "'");
+        dropCopies("objects");
+
+        assertThat(resilient.map("objects").getEach(List.of(damaged, neighbour)))
+                .containsEntry(neighbour, new Outcome<>(cached("v"), null))
+                .hasEntrySatisfying(
+                        damaged,
+                        outcome -> assertThat(outcome.failure()).hasMessageContaining("[REFUSED ROW_DAMAGED]"));
+    }
+
+    @Test
+    void values_beyond_the_size_of_an_answer_come_singly() {
+        String large = "v".repeat(100_000);
+        List<String> keys = stored("kv", 60, key -> large);
+
+        assertThat(messagesOf(() -> assertThat(kv.getAll(keys).values()).containsOnly(cached(large))))
+                .isGreaterThanOrEqualTo(40);
+    }
+
+    @Test
+    void no_read_is_stale_while_keys_are_written_evicted_and_moved_to_a_member_without_the_speed_up() throws Exception {
+        List<String> keys = stored("kv", 60, key -> "0");
+        AtomicIntegerArray acknowledged = new AtomicIntegerArray(keys.size());
+        AtomicBoolean running = new AtomicBoolean(true);
+        var writer = Partitions.inBackground(() -> {
+            for (int version = 1; running.get(); version++) {
+                int index = version % keys.size();
+                grid.kv().evict(keys.get(index));
+                grid.kv().set(keys.get(index), Integer.toString(version));
+                acknowledged.set(index, version);
+            }
+            return true;
+        });
+        var reader = Partitions.inBackground(() -> {
+            while (running.get()) {
+                int[] before =
+                        IntStream.range(0, keys.size()).map(acknowledged::get).toArray();
+                kv.getAll(keys)
+                        .forEach((key, reading) ->
+                                assertThat(reading.value()).asInt().isGreaterThanOrEqualTo(before[keys.indexOf(key)]));
+                Thread.sleep(1);
+            }
+            return true;
+        });
+        try {
+            HazelcastInstance without = grid.join("speed-ups: {member-reads: false}\n");
+            grid.awaitSafe();
+            assertThat(without.getCluster().getLocalMember().getAttributes()).doesNotContainKey(ReadMessage.ATTRIBUTE);
+            List<String> its = grid.keysOf(without, "absent-");
+            assertThat(messagesOf(() -> assertThat(kv.getAll(its).values()).containsOnly(cached(null))))
+                    .isGreaterThanOrEqualTo(its.size());
+            var unused = grid.leave(without);
+            grid.awaitSafe();
+        } finally {
+            running.set(false);
+        }
+        writer.get();
+        reader.get();
+        awaitFewMessages();
+    }
+}

@@ -1,0 +1,95 @@
+package io.throughline.mapstore.hazelcast.shared;
+
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.ClientMessage.Frame;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.impl.HeapData;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A resilient client's request for several keys of one member. The answer has one frame for each key, in the same order. Clients and
+ * members of different releases exchange both, so another form needs another {@link #TYPE} and {@link #ATTRIBUTE}.
+ *
+ * @param threadId the caller's, which may read the keys that its own transaction has locked
+ * @param patienceMillis after this time the member answers with the values that it has
+ */
+public record ReadMessage(String map, List<Data> keys, long threadId, int patienceMillis) {
+
+    /** Hazelcast's protocol has no service 0x74. */
+    public static final int TYPE = 0x740100;
+
+    /** Only a member with this attribute knows the message. */
+    public static final String ATTRIBUTE = "throughline.member-reads";
+
+    /** More keys would hold up a partition thread, and their loads would not fit into one query. */
+    public static final int MOST_KEYS = 128;
+
+    /** The value of a key that has no entry. A key that the member has left unanswered has null instead. */
+    public static final Data ABSENT = new HeapData(new byte[0]);
+
+    private static final int THREAD_OFFSET = ClientMessage.PARTITION_ID_FIELD_OFFSET + Integer.BYTES;
+    private static final int PATIENCE_OFFSET = THREAD_OFFSET + Long.BYTES;
+
+    public ReadMessage {
+        if (keys.isEmpty() || keys.size() > MOST_KEYS) {
+            throw new IllegalArgumentException(
+                    "a read message needs 1 to " + MOST_KEYS + " keys, but has " + keys.size());
+        }
+    }
+
+    public ClientMessage encode() {
+        ClientMessage message = begin(TYPE, PATIENCE_OFFSET + Integer.BYTES);
+        message.setPartitionId(-1);
+        message.setOperationName("Throughline.Read");
+        header(message).putLong(THREAD_OFFSET, threadId).putInt(PATIENCE_OFFSET, patienceMillis);
+        message.add(new Frame(map.getBytes(StandardCharsets.UTF_8)));
+        keys.forEach(key -> message.add(new Frame(key.toByteArray())));
+        return message;
+    }
+
+    /** @throws RuntimeException if the message is malformed */
+    public static ReadMessage decode(ClientMessage message) {
+        Frame name = message.getStartFrame().next;
+        List<Data> keys = new ArrayList<>();
+        for (Frame key = name.next; key != null; key = key.next) {
+            keys.add(new HeapData(key.content));
+        }
+        ByteBuffer header = header(message);
+        return new ReadMessage(
+                new String(name.content, StandardCharsets.UTF_8),
+                keys,
+                header.getLong(THREAD_OFFSET),
+                header.getInt(PATIENCE_OFFSET));
+    }
+
+    public static ClientMessage encodeAnswer(@Nullable Data[] values) {
+        ClientMessage answer = begin(TYPE + 1, ClientMessage.RESPONSE_BACKUP_ACKS_FIELD_OFFSET + Byte.BYTES);
+        for (Data value : values) {
+            answer.add(value == null ? ClientMessage.NULL_FRAME.copy() : new Frame(value.toByteArray()));
+        }
+        return answer;
+    }
+
+    public static List<@Nullable Data> decodeAnswer(ClientMessage answer) {
+        List<@Nullable Data> values = new ArrayList<>();
+        for (Frame value = answer.getStartFrame().next; value != null; value = value.next) {
+            values.add(value.isNullFrame() ? null : new HeapData(value.content));
+        }
+        return values;
+    }
+
+    private static ClientMessage begin(int type, int headerBytes) {
+        return ClientMessage.createForEncode()
+                .add(new Frame(new byte[headerBytes], ClientMessage.UNFRAGMENTED_MESSAGE))
+                .setMessageType(type);
+    }
+
+    private static ByteBuffer header(ClientMessage message) {
+        return ByteBuffer.wrap(message.getStartFrame().content).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}

@@ -1,0 +1,237 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.MessageTaskFactory;
+import com.hazelcast.client.impl.protocol.codec.MapGetAllCodec;
+import com.hazelcast.client.impl.protocol.task.MessageTask;
+import com.hazelcast.client.impl.protocol.task.map.MapGetAllMessageTask;
+import com.hazelcast.internal.nio.Connection;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapEntries;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.operationservice.OperationAccessor;
+import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
+import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
+import io.throughline.mapstore.hazelcast.shared.MemoryHits;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.hazelcast.shared.ReadMessage;
+import io.throughline.mapstore.heap.HeapLimits;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@link ReadMessage}s. Each partition thread gets one task, which reads its hits from memory and queues one {@link MissesOperation}
+ * for each partition that has other keys. Nothing is invoked, forwarded or tried again.
+ *
+ * <p><b>Invariants.</b> (1) The thread that reads the connection queues the tasks, so they overtake no earlier write of that client.
+ * (2) A key gets the value that a get would return, or stays unanswered. The client then sends that get, which waits, follows a migration
+ * or reports the error.
+ *
+ * <p>Thread-safe.
+ */
+public final class MemberReads implements ClientMessages.Link {
+
+    /** What an operation and its steps take beside their keys. */
+    private static final int BYTES_OF_OPERATION = 1 << 10;
+
+    /** No invocation has this id. An operation without one would be taken for a part of a call on many partitions. */
+    private static final long NO_INVOCATION = Long.MAX_VALUE;
+
+    /** @param index the key's place in its message */
+    private record Wanted(int index, Data key, int partition) {}
+
+    private final NodeEngineImpl engine;
+    private final MemoryHits memory;
+    private final GetCounts counts;
+    private final MapLanes lanes;
+    private final ReadAnswers answers;
+
+    private MemberReads(NodeEngineImpl engine, MemoryHits memory, GetCounts counts, MapLanes lanes) {
+        this.engine = engine;
+        this.memory = memory;
+        this.counts = counts;
+        this.lanes = lanes;
+        this.answers = new ReadAnswers(
+                engine.getExecutionService(), HeapLimits.ofThisJvm(0).readMessages());
+    }
+
+    public static void putInto(
+            ClientMessages messages, NodeEngineImpl engine, MemoryHits memory, GetCounts counts, MapLanes lanes)
+            throws ReflectiveOperationException {
+        PartitionRunners.link();
+        messages.add(ClientMessages.Stage.MEMBER_READS, new MemberReads(engine, memory, counts, lanes));
+    }
+
+    /** A malformed message throws, and Hazelcast then closes its connection. */
+    @Override
+    public MessageTask taskFor(ClientMessage message, Connection connection, MessageTaskFactory next) {
+        if (message.getMessageType() != ReadMessage.TYPE) {
+            return next.create(message, connection);
+        }
+        ReadMessage request = ReadMessage.decode(message);
+        Collection<List<Wanted>> byThread = byThread(request.keys());
+        ReadAnswers.Answer answer = answers.begin(request, message.getCorrelationId(), connection);
+        List<Task> tasks = new ArrayList<>();
+        byThread.forEach(keys -> tasks.add(new Task(message, connection, request, keys, answer)));
+        tasks.subList(1, tasks.size()).forEach(engine.getOperationService()::execute);
+        return tasks.get(0);
+    }
+
+    private Collection<List<Wanted>> byThread(List<Data> keys) {
+        int threads = engine.getOperationService().getPartitionThreadCount();
+        Map<Integer, List<Wanted>> byThread = new HashMap<>();
+        for (int index = 0; index < keys.size(); index++) {
+            int partition = engine.getPartitionService().getPartitionId(keys.get(index));
+            // Partitions are dealt out to the threads in turn (OperationExecutorImpl).
+            byThread.computeIfAbsent(partition % threads, thread -> new ArrayList<>())
+                    .add(new Wanted(index, keys.get(index), partition));
+        }
+        return byThread.values();
+    }
+
+    /** One partition thread's part of a message. Hazelcast checks its login as that of a getAll. */
+    private final class Task extends MapGetAllMessageTask {
+
+        private final ReadMessage request;
+        private final List<Wanted> keys;
+        private final ReadAnswers.Answer answer;
+
+        Task(
+                ClientMessage message,
+                Connection connection,
+                ReadMessage request,
+                List<Wanted> keys,
+                ReadAnswers.Answer answer) {
+            super(message, engine.getNode(), connection);
+            this.request = request;
+            this.keys = keys;
+            this.answer = answer;
+        }
+
+        @Override
+        public int getPartitionId() {
+            return keys.get(0).partition();
+        }
+
+        @Override
+        protected MapGetAllCodec.RequestParameters decodeClientMessage(ClientMessage message) {
+            MapGetAllCodec.RequestParameters getAll = new MapGetAllCodec.RequestParameters();
+            getAll.name = request.map();
+            getAll.keys = request.keys();
+            return getAll;
+        }
+
+        /** Hazelcast sends only errors this way. The single gets will meet them too. */
+        @Override
+        protected void sendClientMessage(ClientMessage error) {
+            answer.send();
+        }
+
+        @Override
+        protected void processMessage() {
+            Set<ShardLanes> loading = new HashSet<>();
+            readHits().forEach((partition, missed) -> {
+                PartitionRunners.runNow(new PartitionTask(partition, () -> queue(partition, missed)));
+                loading.add(lanes.of(request.map(), partition));
+            });
+            loading.forEach(ShardLanes::allLoadsCame);
+        }
+
+        /** Returns the other keys by their partition. */
+        private Map<Integer, List<Wanted>> readHits() {
+            Map<Integer, List<Wanted>> missed = new HashMap<>();
+            GridRecordStore lastHit = null;
+            int hits = 0;
+            for (Wanted wanted : keys) {
+                GridRecordStore records = memory.readable(request.map(), wanted.partition());
+                Data value = records == null ? null : memory.read(records, wanted.key());
+                if (value == null) {
+                    missed.computeIfAbsent(wanted.partition(), first -> new ArrayList<>())
+                            .add(wanted);
+                } else if (answer.settle(wanted.index(), value)) {
+                    counts.count(request.map(), true);
+                    lastHit = records;
+                    hits++;
+                }
+            }
+            if (lastHit != null) {
+                memory.countInStatistics(lastHit, hits, answer.ageNanos());
+            }
+            return missed;
+        }
+
+        /** The operation can outlast its request, which the heap's gate counts, so it takes room of its own. */
+        private void queue(int partition, List<Wanted> missed) {
+            long bytes = BYTES_OF_OPERATION + bytesOf(missed);
+            if (!answers.take(bytes)) {
+                leaveUnanswered(missed);
+                return;
+            }
+            List<Data> missedKeys = new ArrayList<>(missed.size());
+            missed.forEach(wanted -> missedKeys.add(wanted.key()));
+            MissesOperation read = new MissesOperation(request.map(), missedKeys, request.threadId());
+            read.setNodeEngine(engine).setPartitionId(partition).setCallerUuid(endpoint.getUuid());
+            OperationAccessor.setCallerAddress(read, engine.getThisAddress());
+            OperationAccessor.setCallId(read, NO_INVOCATION);
+            read.setOperationResponseHandler(new Misses(answer, missed, bytes));
+            engine.getOperationService().run(read);
+        }
+
+        private void leaveUnanswered(List<Wanted> missed) {
+            missed.forEach(wanted -> answer.settle(wanted.index(), null));
+        }
+    }
+
+    private static long bytesOf(List<Wanted> keys) {
+        long bytes = 0;
+        for (Wanted wanted : keys) {
+            bytes += wanted.key().getHeapCost();
+        }
+        return bytes;
+    }
+
+    /** Takes one operation's result into the answer. */
+    private final class Misses implements OperationResponseHandler<MissesOperation> {
+
+        private final ReadAnswers.Answer answer;
+        private final List<Wanted> keys;
+        private final long bytes;
+
+        Misses(ReadAnswers.Answer answer, List<Wanted> keys, long bytes) {
+            this.answer = answer;
+            this.keys = keys;
+            this.bytes = bytes;
+        }
+
+        @Override
+        public void sendResponse(MissesOperation read, @Nullable Object result) {
+            answers.giveBack(bytes);
+            for (Wanted wanted : keys) {
+                Data value = result instanceof MapEntries found ? valueOf(wanted.key(), found) : null;
+                if (answer.settle(wanted.index(), value) && read.getRecordStore() instanceof GridRecordStore records) {
+                    counts.count(read.getName(), false);
+                    memory.countInStatistics(records, 1, answer.ageNanos());
+                }
+            }
+        }
+
+        private static Data valueOf(Data key, MapEntries found) {
+            for (int index = 0; index < found.size(); index++) {
+                if (found.getKey(index).equals(key)) {
+                    return found.getValue(index);
+                }
+            }
+            return ReadMessage.ABSENT;
+        }
+    }
+}
