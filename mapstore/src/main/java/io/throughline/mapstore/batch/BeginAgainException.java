@@ -6,7 +6,7 @@ package io.throughline.mapstore.batch;
  */
 public final class BeginAgainException extends RuntimeException {
 
-    BeginAgainException() {
+    public BeginAgainException() {
         super("the store has to begin again on a thread of its own", null, false, false);
     }
 }

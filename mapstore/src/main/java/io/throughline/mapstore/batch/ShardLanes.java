@@ -167,6 +167,9 @@ public final class ShardLanes implements AutoCloseable {
         if (write.mayRepeatAStore()) {
             successor.mayBeMigrationRetry();
         }
+        if (write.isSkipping()) {
+            successor.skipsValues();
+        }
         return successor;
     }
 

@@ -25,6 +25,7 @@ import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
+import io.throughline.mapstore.hazelcast.shared.ResumableStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.StackedPutAll;
@@ -114,7 +115,7 @@ public final class StackingExecutor extends AbstractExecutorService implements M
             PatchStates states)
             throws ReflectiveOperationException {
         ManagedExecutorService pool = pools.getExecutor(StorePool.NAME);
-        NodeHooks.replacePool(pools, StackedPutAll.POOL, pool);
+        NodeHooks.replacePool(pools, ResumableStore.POOL, pool);
         NodeHooks.replacePool(pools, StorePool.NAME, new StackingExecutor(pool, mapLanes, maps, earlyLoads, states));
     }
 
@@ -148,11 +149,14 @@ public final class StackingExecutor extends AbstractExecutorService implements M
         if (!stacks) {
             return true;
         }
+        if (step instanceof ResumableStore) {
+            return !begins(runner, false);
+        }
         boolean oneOfMany = step == PutAllOpSteps.STORE_ALL;
         if (oneOfMany ? !StackedPutAll.takes(state, stacksSeveral) : !isSingleThatIsReadAtOnce(step, state)) {
             return true;
         }
-        replaceStep(supplier, oneOfMany ? new StackedPutAll() : new StackedStore((IMapOpStep) step));
+        replaceStep(supplier, oneOfMany ? StackedPutAll.step(state) : new StackedStore((IMapOpStep) step));
         return !begins(runner, oneOfMany);
     }
 

@@ -148,11 +148,19 @@ final class QueuedCall {
 
     /** Goes on with Hazelcast's own steps, after those that read and decide. */
     private Step<?> resuming(IMapOpStep next, Route route) {
-        return RoutedStep.of(
-                RoutedStep.step(this::restore, next),
-                step -> row.isWritten() && step.isStoreStep()
-                        ? RoutedStep.instead(step, state -> state.setNewValue(output))
-                        : route.inPlaceOf(step));
+        Step<?> first = RoutedStep.of(RoutedStep.step(this::restore, next), route);
+        return row.isWritten() ? RoutedStep.step(state -> finish(first, state), null) : first;
+    }
+
+    /** Nothing waits any more, so all steps run as one, and Hazelcast checks the member's state once. */
+    private void finish(Step<?> first, State state) {
+        for (IMapOpStep step = (IMapOpStep) first; step != null; step = (IMapOpStep) step.nextStep(state)) {
+            if (((IMapOpStep) RoutedStep.unwrap(step)).isStoreStep()) {
+                state.setNewValue(output);
+            } else {
+                step.runStep(state);
+            }
+        }
     }
 
     /** The time to live counts from before the commit, because a fallback may have changed the row since (docs/internals/writers.md). */

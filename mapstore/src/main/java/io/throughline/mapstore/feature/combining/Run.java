@@ -8,6 +8,7 @@ import com.hazelcast.map.impl.operation.SetOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.record.Record;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.InputCheck;
@@ -27,7 +28,7 @@ import java.util.function.BiConsumer;
  *
  * <ol>
  *   <li>The partition thread {@linkplain #decide decides} what each call reads and writes, in order. Memory does not change.
- *   <li>A thread of the store pool {@linkplain #commit commits} the last value of each key.
+ *   <li>The write lane {@linkplain #commit commits} the last value of each key.
  *   <li>Each call takes its turn as usual, with its own change of memory, event, backups and answer, but without a store.
  * </ol>
  *
@@ -127,17 +128,19 @@ final class Run {
         }
     }
 
-    /** Returns when each row has an outcome. */
+    /** Returns when each row has an outcome. It is called as a {@link ResumableStore}. */
     void commit() {
-        List<RunRow> changed =
-                rows.values().stream().filter(row -> row.writes() > 0).toList();
-        for (int index = 0; index < changed.size(); index++) {
-            // Only the first takes the place of a single store. The others wait for room, so that runs never fill the
-            // lane's queue.
-            changed.get(index).submit(lanes, index > 0);
+        List<RunRow> open = rows.values().stream().filter(RunRow::isUnsent).toList();
+        for (int index = 0; index < open.size(); index++) {
+            // Only the first takes the place of a single store. The others wait for room,
+            // so that runs never fill the lane's queue.
+            open.get(index).submit(lanes, index > 0);
         }
-        changed.forEach(row -> row.await(lanes));
-        int covered = changed.stream()
+        open.forEach(row -> row.await(lanes));
+        if (open.stream().anyMatch(RunRow::isUnsent)) {
+            throw new BeginAgainException();
+        }
+        int covered = rows.values().stream()
                 .filter(RunRow::isWritten)
                 .mapToInt(RunRow::writes)
                 .sum();

@@ -4,6 +4,7 @@ import com.hazelcast.internal.serialization.Data;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.access.Serialization;
@@ -26,6 +27,7 @@ final class RunRow {
     private @Nullable QueuedCall lastWriter;
     private @Nullable PendingWrite write;
     private int writes;
+    private boolean unsent;
     private boolean written;
     private @Nullable ThroughlineException failure;
     private boolean evicted;
@@ -55,6 +57,10 @@ final class RunRow {
         return writes;
     }
 
+    boolean isUnsent() {
+        return unsent;
+    }
+
     boolean isWritten() {
         return written;
     }
@@ -76,9 +82,11 @@ final class RunRow {
         write = checked;
         lastWriter = writer;
         writes++;
+        unsent = true;
     }
 
     void submit(ShardLanes lanes, boolean waitsForRoom) {
+        unsent = false;
         if (writes > 1) {
             write().skipsValues();
         }
@@ -87,18 +95,22 @@ final class RunRow {
         }
         try {
             lanes.submit(write());
+        } catch (BeginAgainException noRoom) {
+            beginAgain();
         } catch (ThroughlineException notQueued) {
             failure = notQueued;
         }
     }
 
     void await(ShardLanes lanes) {
-        if (failure != null) {
+        if (unsent || failure != null) {
             return;
         }
         try {
             lanes.await(write());
             written = true;
+        } catch (BeginAgainException needsSideLane) {
+            beginAgain();
         } catch (UnknownOutcomeException unknown) {
             failure = unknown;
             evict();
@@ -107,6 +119,11 @@ final class RunRow {
             // them.
             failure = writes > 1 && refused.code() == ErrorCode.DATABASE_REFUSED ? null : refused;
         }
+    }
+
+    private void beginAgain() {
+        write = ShardLanes.successorOf(write());
+        unsent = true;
     }
 
     /** One eviction is enough, because it waits in the queue behind the whole run. */

@@ -8,6 +8,7 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.shared.ResumableStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.store.MemberCore;
@@ -72,7 +73,7 @@ final class Runs implements GridRecordStore.Shortcut {
         // partition.
         return RoutedStep.step(
                 same -> run.decide(head, queued.subList(1, queued.size()), followers::put),
-                RoutedStep.waiting(same -> run.commit(), () -> head.firstStep(ordinary, route)));
+                new ResumableStore(run::commit, () -> head.firstStep(ordinary, route)));
     }
 
     private boolean takesWrite(MapOperation operation) {
