@@ -11,7 +11,6 @@ import com.hazelcast.spi.impl.PartitionSpecificRunnable;
 import com.hazelcast.spi.impl.operationexecutor.OperationExecutor;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
-import io.throughline.mapstore.hazelcast.shared.MemoryHits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

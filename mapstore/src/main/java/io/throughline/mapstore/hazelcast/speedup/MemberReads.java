@@ -16,7 +16,6 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
-import io.throughline.mapstore.hazelcast.shared.MemoryHits;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 import io.throughline.mapstore.heap.HeapLimits;

@@ -1,4 +1,4 @@
-package io.throughline.mapstore.hazelcast.shared;
+package io.throughline.mapstore.hazelcast.speedup;
 
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeState;
@@ -11,6 +11,7 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
