@@ -52,10 +52,20 @@ final class ClientMeters {
         if (servedBy == ServedBy.SHARD) {
             fallbacks.increment();
         }
-        Labels labels = new Labels(operation, servedBy, outcome(failure));
+        timer(new Labels(operation, servedBy, outcome(failure)))
+                .record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns what counts each get that a message has just answered. */
+    Runnable getsFromCache(long begunNanos) {
+        Timer timer = timer(new Labels(Operation.GET, ServedBy.CACHE, outcome(null)));
+        long nanos = System.nanoTime() - begunNanos;
+        return () -> timer.record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    private Timer timer(Labels labels) {
         Timer known = timers.get(labels); // computeIfAbsent may lock even if the timer is known.
-        Timer timer = known == null ? timers.computeIfAbsent(labels, this::register) : known;
-        timer.record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS);
+        return known == null ? timers.computeIfAbsent(labels, this::register) : known;
     }
 
     private Timer register(Labels labels) {

@@ -182,18 +182,19 @@ final class ManyReads<K, V> {
     }
 
     private void complete(List<Wanted<V>> sent, List<@Nullable Found> values, long begunNanos) {
+        Runnable count = fallbacks.meters().getsFromCache(begunNanos);
         for (int index = 0; index < sent.size(); index++) {
             Found found = values.get(index);
             if (found != null) {
-                complete(sent.get(index).result(), found, begunNanos);
+                complete(sent.get(index).result(), found, count, begunNanos);
             }
         }
     }
 
-    private void complete(CompletableFuture<Reading<V>> result, Found found, long begunNanos) {
+    private void complete(CompletableFuture<Reading<V>> result, Found found, Runnable count, long begunNanos) {
         try {
             Reading<V> reading = objects.fromMember(found.value());
-            fallbacks.meters().done(Operation.GET, begunNanos, ServedBy.CACHE, null);
+            count.run();
             result.complete(reading);
         } catch (RuntimeException | Error unreadable) {
             fallbacks.meters().done(Operation.GET, begunNanos, null, unreadable);

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -66,6 +67,7 @@ class StalledOwnerTest {
     }
 
     @Test
+    @Tag("soak")
     void a_getAll_reads_the_stalled_members_keys_from_their_shards_and_the_others_from_memory() {
         List<String> stalled = keysOf(grid.member(2), 100);
         List<String> others = keysOf(grid.member(1), 10);

@@ -12,7 +12,6 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import io.throughline.mapstore.batch.MapLanes;
-import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
@@ -22,10 +21,8 @@ import io.throughline.mapstore.heap.HeapLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +39,9 @@ public final class MemberReads implements ClientMessages.Link {
 
     /** What an operation and its steps take beside their keys. */
     private static final int BYTES_OF_OPERATION = 1 << 10;
+
+    /** So few misses are loaded at once, as single gets are. More gain from a lane's short wait for a fuller query. */
+    private static final int FEW_PARTITIONS = 8;
 
     /** No invocation has this id. An operation without one would be taken for a part of a call on many partitions. */
     private static final long NO_INVOCATION = Long.MAX_VALUE;
@@ -138,12 +138,13 @@ public final class MemberReads implements ClientMessages.Link {
 
         @Override
         protected void processMessage() {
-            Set<ShardLanes> loading = new HashSet<>();
-            readHits().forEach((partition, missed) -> {
-                PartitionRunners.runNow(new PartitionTask(partition, () -> queue(partition, missed)));
-                loading.add(lanes.of(request.map(), partition));
-            });
-            loading.forEach(ShardLanes::allLoadsCame);
+            Map<Integer, List<Wanted>> missed = readHits();
+            missed.forEach((partition, its) ->
+                    PartitionRunners.runNow(new PartitionTask(partition, () -> queue(partition, its))));
+            if (missed.size() <= FEW_PARTITIONS) {
+                missed.keySet()
+                        .forEach(partition -> lanes.of(request.map(), partition).allLoadsCame());
+            }
         }
 
         /** Returns the other keys by their partition. */

@@ -49,8 +49,13 @@ final class MissesOperation extends GetAllOperation {
     @Override
     public Step<?> getStartingStep() {
         return RoutedStep.of(
-                GetAllOpSteps.READ,
-                step -> step == GetAllOpSteps.PROCESS ? RoutedStep.instead(step, this::keepRows) : step);
+                GetAllOpSteps.READ, step -> step == GetAllOpSteps.PROCESS ? RoutedStep.step(this::answer, null) : step);
+    }
+
+    /** A read has no backups and wakes nobody, so it needs none of Hazelcast's closing steps. */
+    private void answer(State state) {
+        keepRows(state);
+        sendResponse(state.getMapEntries());
     }
 
     /** Each row takes the last steps of a get, whose time to live counts from before the load. A getAll's counts from after it. */
