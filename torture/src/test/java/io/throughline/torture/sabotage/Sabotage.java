@@ -91,7 +91,13 @@ enum Sabotage {
     EVICTION_MARK(
             Run.of("none").with(3, "resilient", "plain-direct"),
             new EmptyMethod("io/throughline/mapstore/hazelcast/access/CopyEviction", "isMarked")),
-    /** Whole-map calls leave out the rows of some partitions. */
+    /** Combined writes store the first value of a key instead of the last. */
+FIRST_VALUE(Run.of("none").with(2, "java", "hot,hot-count"), new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "check")),
+/** Combined writes are acknowledged although their commit has failed. */
+FAILED_COMMIT(Run.of("silence-primary").with(3, "java", "hot,hot-count"), new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "await")),
+/** Processors are combined while partitions move, and Hazelcast repeats those that are stored already. */
+REPEATED_PROCESSOR(Run.of("kill-member").with(5, "java", "hot-count"), new OtherCall("io/throughline/mapstore/feature/combining/Runs", "getPartitionStateStamp"), new OtherCall("io/throughline/mapstore/feature/combining/QueuedCall", "answer")),
+/** Whole-map calls leave out the rows of some partitions. */
     SHORT_SCAN(
             Run.of("none").with(3, "java", "timed"),
             Map.of(")]]<< AND map = ?>>", ")]] AND partition > 50<< AND map = ?>>"));
@@ -157,12 +163,13 @@ enum Sabotage {
     private final Map<String, String> texts;
     private final List<EmptyMethod> emptied;
     private final List<OtherClass> otherClasses;
+private final List<OtherCall> otherCalls;
 
     Sabotage(Run run, Map<String, String> texts) {
         this.run = run;
         this.texts = Map.copyOf(texts);
         this.emptied = List.of();
-        this.otherClasses = List.of();
+        this.otherClasses = List.of(); this.otherCalls = List.of();
     }
 
     Sabotage(Run run, EmptyMethod emptied) {
@@ -173,8 +180,12 @@ enum Sabotage {
         this.run = run;
         this.texts = Map.of();
         this.emptied = List.of(emptied);
-        this.otherClasses = List.copyOf(otherClasses);
-    }
+        this.otherClasses = List.copyOf(otherClasses); this.otherCalls = List.of(); }
+
+Sabotage(Run run, OtherCall... otherCalls) { this.run = run; this.texts = Map.of(); this.emptied = List.of(); this.otherClasses = List.of(); this.otherCalls = List.of(otherCalls);
+}
+
+List<OtherCall> otherCalls() { return otherCalls; }
 
     boolean needsFaults() {
         return !run.faults().equals("none");
@@ -215,7 +226,8 @@ enum Sabotage {
                 result = other.applied(result);
             }
         }
-        return result;
+        for (OtherCall other : otherCalls) { if (other.owner().equals(owner)) { result = other.applied(result); } }
+return result;
     }
 
     /** As on the command line, such as {@code row-guard}. */
