@@ -1,39 +1,46 @@
 package io.throughline.torture.sabotage;
 
-import io.throughline.mapstore.ErrorCode;
 import com.hazelcast.core.HazelcastException;
-import io.throughline.mapstore.store.Refusals;
+import com.hazelcast.internal.partition.InternalPartitionService;
 import com.hazelcast.spi.exception.RetryableHazelcastException;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
-import io.throughline.mapstore.store.GridMapStore;
-import org.jspecify.annotations.Nullable;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
-import java.util.Map;
+import io.throughline.mapstore.store.GridMapStore;
+import io.throughline.mapstore.store.Refusals;
 import java.util.Collections;
+import java.util.Map;
 import java.util.WeakHashMap;
-import com.hazelcast.internal.partition.InternalPartitionService;
+import org.jspecify.annotations.Nullable;
+
 /** What an {@link OtherCall} calls. Each method gets the original receiver first, and the calling object last. Thread-safe. */
 public final class BrokenCalls {
 
-private static final Map<Object, PendingWrite> FIRST_WRITES = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Object, PendingWrite> FIRST_WRITES = Collections.synchronizedMap(new WeakHashMap<>());
 
-private BrokenCalls() {}
+    private BrokenCalls() {}
 
-public static PendingWrite check(GridMapStore store, Object key, @Nullable Object value, Object row) {
-return FIRST_WRITES.computeIfAbsent(row, same -> store.check(key, value));
-}
+    public static PendingWrite check(GridMapStore store, Object key, @Nullable Object value, Object row) {
+        return FIRST_WRITES.computeIfAbsent(row, same -> store.check(key, value));
+    }
 
-public static void await(ShardLanes lanes, PendingWrite write, Object row) {
-try { lanes.await(write); } catch (ThroughlineException ignored) {
-// The row now counts as written.
-}
-}
+    public static void await(ShardLanes lanes, PendingWrite write, Object row) {
+        try {
+            lanes.await(write);
+        } catch (ThroughlineException ignored) {
+            // The row now counts as written.
+        }
+    }
 
-/** The partitions never seem to move. */
-public static long getPartitionStateStamp(InternalPartitionService partitions, Object runs) { return 0; }
+    /** The partitions never seem to move. */
+    public static long getPartitionStateStamp(InternalPartitionService partitions, Object runs) {
+        return 0;
+    }
 
-public static HazelcastException answer(Refusals refusals, ThroughlineException failure, Object call) {
-return failure.code() == ErrorCode.PARTITION_MOVED ? new RetryableHazelcastException("The partition has moved.") : refusals.answer(failure);
-}
+    public static HazelcastException answer(Refusals refusals, ThroughlineException failure, Object call) {
+        return failure.code() == ErrorCode.PARTITION_MOVED
+                ? new RetryableHazelcastException("The partition has moved.")
+                : refusals.answer(failure);
+    }
 }

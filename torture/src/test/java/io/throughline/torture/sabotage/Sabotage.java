@@ -92,12 +92,19 @@ enum Sabotage {
             Run.of("none").with(3, "resilient", "plain-direct"),
             new EmptyMethod("io/throughline/mapstore/hazelcast/access/CopyEviction", "isMarked")),
     /** Combined writes store the first value of a key instead of the last. */
-FIRST_VALUE(Run.of("none").with(2, "java", "hot,hot-count"), new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "check")),
-/** Combined writes are acknowledged although their commit has failed. */
-FAILED_COMMIT(Run.of("silence-primary").with(3, "java", "hot,hot-count"), new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "await")),
-/** Processors are combined while partitions move, and Hazelcast repeats those that are stored already. */
-REPEATED_PROCESSOR(Run.of("kill-member").with(5, "java", "hot-count"), new OtherCall("io/throughline/mapstore/feature/combining/Runs", "getPartitionStateStamp"), new OtherCall("io/throughline/mapstore/feature/combining/QueuedCall", "answer")),
-/** Whole-map calls leave out the rows of some partitions. */
+    FIRST_VALUE(
+            Run.of("none").with(2, "java", "hot,hot-count"),
+            new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "check")),
+    /** Combined writes are acknowledged although their commit has failed. */
+    FAILED_COMMIT(
+            Run.of("silence-primary").with(3, "java", "hot,hot-count"),
+            new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "await")),
+    /** Processors are combined while partitions move, and Hazelcast repeats those that are stored already. */
+    REPEATED_PROCESSOR(
+            Run.of("kill-member").with(5, "java", "hot-count"),
+            new OtherCall("io/throughline/mapstore/feature/combining/Runs", "getPartitionStateStamp"),
+            new OtherCall("io/throughline/mapstore/feature/combining/QueuedCall", "answer")),
+    /** Whole-map calls leave out the rows of some partitions. */
     SHORT_SCAN(
             Run.of("none").with(3, "java", "timed"),
             Map.of(")]]<< AND map = ?>>", ")]] AND partition > 50<< AND map = ?>>"));
@@ -163,13 +170,14 @@ REPEATED_PROCESSOR(Run.of("kill-member").with(5, "java", "hot-count"), new Other
     private final Map<String, String> texts;
     private final List<EmptyMethod> emptied;
     private final List<OtherClass> otherClasses;
-private final List<OtherCall> otherCalls;
+    private final List<OtherCall> otherCalls;
 
     Sabotage(Run run, Map<String, String> texts) {
         this.run = run;
         this.texts = Map.copyOf(texts);
         this.emptied = List.of();
-        this.otherClasses = List.of(); this.otherCalls = List.of();
+        this.otherClasses = List.of();
+        this.otherCalls = List.of();
     }
 
     Sabotage(Run run, EmptyMethod emptied) {
@@ -180,12 +188,21 @@ private final List<OtherCall> otherCalls;
         this.run = run;
         this.texts = Map.of();
         this.emptied = List.of(emptied);
-        this.otherClasses = List.copyOf(otherClasses); this.otherCalls = List.of(); }
+        this.otherClasses = List.copyOf(otherClasses);
+        this.otherCalls = List.of();
+    }
 
-Sabotage(Run run, OtherCall... otherCalls) { this.run = run; this.texts = Map.of(); this.emptied = List.of(); this.otherClasses = List.of(); this.otherCalls = List.of(otherCalls);
-}
+    Sabotage(Run run, OtherCall... otherCalls) {
+        this.run = run;
+        this.texts = Map.of();
+        this.emptied = List.of();
+        this.otherClasses = List.of();
+        this.otherCalls = List.of(otherCalls);
+    }
 
-List<OtherCall> otherCalls() { return otherCalls; }
+    List<OtherCall> otherCalls() {
+        return otherCalls;
+    }
 
     boolean needsFaults() {
         return !run.faults().equals("none");
@@ -226,8 +243,12 @@ List<OtherCall> otherCalls() { return otherCalls; }
                 result = other.applied(result);
             }
         }
-        for (OtherCall other : otherCalls) { if (other.owner().equals(owner)) { result = other.applied(result); } }
-return result;
+        for (OtherCall other : otherCalls) {
+            if (other.owner().equals(owner)) {
+                result = other.applied(result);
+            }
+        }
+        return result;
     }
 
     /** As on the command line, such as {@code row-guard}. */

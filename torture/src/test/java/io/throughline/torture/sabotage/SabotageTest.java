@@ -45,16 +45,17 @@ final class SabotageTest {
         }
     }
 
-    @ParameterizedTest @EnumSource
-void every_call_that_is_replaced_is_made(Sabotage sabotage) {
-for (OtherCall other : sabotage.otherCalls()) {
-byte[] victim = bytes(other.owner() + ".class");
+    @ParameterizedTest
+    @EnumSource
+    void every_call_that_is_replaced_is_made(Sabotage sabotage) {
+        for (OtherCall other : sabotage.otherCalls()) {
+            byte[] victim = bytes(other.owner() + ".class");
 
-assertThat(other.applied(victim)).isNotEqualTo(victim);
-}
-}
+            assertThat(other.applied(victim)).isNotEqualTo(victim);
+        }
+    }
 
-@Test
+    @Test
     void a_class_without_these_texts_stays_as_it_was() {
         for (byte[] victim : victims()) {
             assertThat(ClassTexts.replaced(victim, Map.of("no such text", "x"))).isSameAs(victim);
