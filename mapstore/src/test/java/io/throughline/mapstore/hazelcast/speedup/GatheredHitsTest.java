@@ -2,7 +2,6 @@ package io.throughline.mapstore.hazelcast.speedup;
 
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.concurrent.TimeUnit.HOURS;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -74,7 +73,7 @@ class GatheredHitsTest {
         grid = EmbeddedGrid.start(
                 database,
                 3,
-                yaml -> yaml + "  plain: {value-format: text, semantics: plain}\n",
+                yaml -> yaml,
                 config -> config.getSerializationConfig()
                         .setJavaSerializationFilterConfig(
                                 new JavaSerializationFilterConfig().setDefaultsDisabled(true)));
@@ -274,14 +273,16 @@ class GatheredHitsTest {
     }
 
     @Test
-    void an_entry_that_has_ended_is_no_hit() throws InterruptedException {
-        IMap<String, String> plain = client.getMap("plain");
-        plain.set(key, "brief", 200, MILLISECONDS);
-        plain.set(neighbour, "brief", 200, MILLISECONDS);
-        Thread.sleep(1_100);
+    void an_expired_entry_that_is_still_in_memory_is_no_hit() {
+        grid.database().execute(SHARD, "UPDATE kv.entries SET value = 'by SQL' WHERE key = '" + key + "'");
+        Partitions.onPartitionThread(
+                owner,
+                key,
+                records -> records.getExpirySystem()
+                        .getExpiryMetadata(data(key))
+                        .setExpirationTime(System.currentTimeMillis() - 2_000));
 
-        assertThat(plain.get(key)).isNull();
-        assertThat(plain.getAll(Set.of(neighbour))).isEmpty();
+        assertThat(kv.get(key)).isEqualTo("by SQL");
     }
 
     @Test
