@@ -27,12 +27,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Batches and the queue are small here, so that some rows of a part are committed before others meet their trouble. */
+/**
+ * Batches and the queue are small here, so that some rows of a part are committed before others meet their trouble. The harmful rows come
+ * last, because after two of them the whole table goes to the side lanes for a while.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -105,6 +112,7 @@ class StackedPutAllTest {
     }
 
     @Test
+    @Order(Order.DEFAULT + 1)
     void a_locked_row_leaves_the_stack_and_no_row_is_written_twice() throws Exception {
         List<String> keys = keysIn(0, "locked", PART);
         kv.putAll(entries(keys, "old"));
@@ -131,6 +139,7 @@ class StackedPutAllTest {
     }
 
     @Test
+    @Order(Order.DEFAULT + 2)
     void a_slow_row_is_stored_once_like_the_others() {
         List<String> keys = keysIn(4, "slow", PART);
         Map<String, Object> entries = entries(keys, "new");
@@ -158,6 +167,7 @@ class StackedPutAllTest {
     }
 
     @Test
+    @Order(Order.DEFAULT + 3)
     void a_row_that_loses_its_answers_is_unknown() {
         List<String> keys = keysIn(8, "lost", PART);
         Map<String, Object> entries = entries(keys, "new");
