@@ -110,9 +110,10 @@ final class Turn {
         Compiling used = Compiling.NONE;
         for (int inFlight : callers) {
             long possible = prepare(workload, millis / callers.size());
-            Compiling before = metered.processorTime();
+            // Reading all meters warms their code too, and keeps their connections in use.
+            Meter before = meters.begin(metered);
             requireSuccess(load(order(workload, inFlight, Math.max(1, possible))));
-            used = used.plus(metered.processorTime().since(before));
+            used = used.plus(meters.end(metered).since(before).compiling());
         }
         warmUp.add(Duration.ofNanos(System.nanoTime() - begin), used);
         telling.warming(peer, workload, warmUp.spent(), warmUp.lately());

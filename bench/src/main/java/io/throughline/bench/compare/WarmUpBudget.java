@@ -7,9 +7,6 @@ import java.time.temporal.ChronoUnit;
 /** Shares the time that {@code --finish-in} leaves among the warm-ups. What one does not use goes to the later ones. For one thread. */
 final class WarmUpBudget {
 
-    /** The first workload also compiles the code that all of them use. */
-    private static final int SHARES_OF_FIRST = 6;
-
     private static final Duration AROUND_A_STEP = Duration.ofSeconds(1);
     private static final Duration PROOF_AND_END = Duration.ofSeconds(8);
 
@@ -38,7 +35,8 @@ final class WarmUpBudget {
                 .minus(step.multipliedBy((long) plan.steps() - steps))
                 .minus(PROOF_AND_END.multipliedBy(plan.peers().size()));
         int index = plan.workloads().indexOf(workload);
-        long shares = index == 0 ? SHARES_OF_FIRST : 1;
-        return spare.multipliedBy(shares).dividedBy(shares + plan.workloads().size() - index - 1);
+        int left = plan.workloads().size() - index;
+        // The first workload gets half, because it also compiles the code that all of them use.
+        return spare.dividedBy(index == 0 ? Math.min(2, left) : left);
     }
 }
