@@ -130,7 +130,11 @@ final class QueuedCall {
         if (isProcessor) {
             return resuming(EntryOpSteps.DO_POST_OPERATE_OPS, route);
         }
-        return row.isWritten() ? resuming(writes ? PutOpSteps.STORE : GetOpSteps.RESPONSE, route) : ordinary;
+        if (onlyReads) {
+            // A load could show a newer row than the processors behind this get have run on.
+            return inputIsStored ? resuming(GetOpSteps.RESPONSE, route) : ordinary;
+        }
+        return row.isWritten() ? resuming(PutOpSteps.STORE, route) : ordinary;
     }
 
     private ThroughlineException inputNotStored() {

@@ -269,6 +269,39 @@ class CombiningWithFeaturesTest {
         assertThat(grid.combinedWrites()).as("the run ends after the processor").isEqualTo(before);
     }
 
+    @Test
+    void a_get_shows_no_newer_row_than_the_processor_behind_it() throws Exception {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        String neighbour = Partitions.neighbourOf(member, key);
+        awaitCombining(kv, neighbour, "x");
+        kv.set(key, "old", 1, TimeUnit.MINUTES);
+        grid.database().execute(SHARD, "UPDATE kv.entries SET value = 'new' WHERE key = '" + key + "'");
+        EntryProcessor<String, String, String> read = Map.Entry::getValue;
+        List<CompletionStage<?>> run;
+        try (Connection holder = grid.database().connect(SHARD);
+                Statement lock = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            lock.execute("SELECT FROM kv.entries WHERE key = '" + neighbour + "' FOR UPDATE");
+            run = queued(
+                    kv,
+                    key,
+                    () -> List.of(
+                            kv.submitToKey(key, read),
+                            kv.setAsync(neighbour, "a"),
+                            kv.getAsync(key),
+                            kv.submitToKey(key, read)));
+            await().atMost(PATIENCE)
+                    .until(() -> Partitions.onPartitionThread(
+                            member, key, store -> store.getOffloadedOperations().size() <= run.size()));
+            Partitions.expire(member, key);
+        }
+
+        assertThat(answers(run.subList(2, 4)))
+                .as("the get, and the processor behind it")
+                .isNotEqualTo(List.of("new", "old"));
+    }
+
     /** A member combines only after it has looked for the table's triggers. */
     private <K, V> void awaitCombining(IMap<K, V> map, K key, V value) {
         double before = grid.combinedWrites();

@@ -39,8 +39,8 @@ class CombiningModelTest {
     @ParameterizedTest
     @EnumSource
     void without_a_mechanism_a_promise_breaks(Mechanism missing) {
-        Found found =
-                search(new Design(true, FEWEST_CALLS, missing.faults(), Set.of(missing)), Set.of(missing.protects()));
+        Found found = search(
+                new Design(true, missing.calls(), missing.faults(), Set.of(missing)), Set.of(missing.protects()));
         assertThat(found.broken()).containsExactly(missing.protects());
     }
 

@@ -14,6 +14,7 @@ enum Mechanism {
     SINGLY_AFTER_REFUSAL(Property.OWN_REFUSAL, Fault.REFUSAL),
     RESULT_KEPT(Property.PROCESSED_ONCE, Fault.REFUSAL),
     PROCESSOR_NEEDS_STORED_INPUT(Property.ONE_AT_A_TIME, Fault.REFUSAL),
+    GET_KEEPS_INPUT(Property.ONE_AT_A_TIME, Fault.MIGRATION, Fault.NEW_TRIGGER),
     ALL_UNKNOWN(Property.REFUSED_IS_NEVER_STORED, Fault.LOST_ANSWER, Fault.REJECTION),
     EVICTION_AFTER_LOST_ANSWER(Property.MEMORY_FOLLOWS_ROW, Fault.LOST_ANSWER),
     STORED_IS_NOT_REFUSED(Property.REFUSED_IS_NEVER_STORED, Fault.REJECTION),
@@ -36,6 +37,11 @@ enum Mechanism {
 
     Property protects() {
         return protects;
+    }
+
+    /** Returns how many calls are enough for a counterexample. */
+    int calls() {
+        return this == GET_KEEPS_INPUT ? 3 : 2;
     }
 
     Set<Fault> faults() {

@@ -25,6 +25,10 @@ record TurnRules(Design design, BiConsumer<String, State> steps, SingleRules sin
             steps.accept(
                     "A write shares the failure of its row",
                     state.fail(call, run.phase() == Phase.UNKNOWN ? Outcome.UNKNOWN : Outcome.REFUSED));
+        } else if (call.kind() == Kind.GET
+                && !sourceHasFailed(state, decision)
+                && design.has(Mechanism.GET_KEEPS_INPUT)) {
+            steps.accept("A get answers with its input", state.finish(call, decision.input()));
         } else if (!call.isProcessor() || !design.has(Mechanism.RESULT_KEPT)) {
             single.carryOut(state.breaksIf(call.isProcessor(), Property.PROCESSED_ONCE), call, state.read());
         } else if (sourceHasFailed(state, decision) && design.has(Mechanism.PROCESSOR_NEEDS_STORED_INPUT)) {
