@@ -10,6 +10,7 @@ import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import com.hazelcast.partition.PartitionService;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -104,6 +105,15 @@ class MemberReadsTest {
 
     /** The client learns of the members and their partitions in its own time. */
     private void awaitFewMessages() {
+        PartitionService known = client.getPartitionService();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> grid.members().stream()
+                        .allMatch(member -> grid.keysOf(member, "owned-").stream()
+                                .map(key -> known.getPartition(key).getOwner())
+                                .allMatch(owner -> owner != null
+                                        && owner.getUuid()
+                                                .equals(member.getLocalEndpoint()
+                                                        .getUuid()))));
         await().atMost(Duration.ofMinutes(1)).until(() -> messagesOf(() -> kv.getAll(newKeys(100))) < FEW_MESSAGES);
     }
 
