@@ -4,6 +4,7 @@ import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.map.impl.operation.EntryOperator;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -62,6 +63,11 @@ final class QueuedCall {
 
     static boolean isGet(MapOperation operation) {
         return operation instanceof ReadonlyKeyBasedMapOperation && operation.getStartingStep() == GetOpSteps.READ;
+    }
+
+    @Nullable
+    EntryProcessor<?, ?, ?> processor() {
+        return operation instanceof EntryOperation ? operation.createState().getEntryProcessor() : null;
     }
 
     /** The input is unknown if the set that should have provided it was refused. */

@@ -1,7 +1,6 @@
 package io.throughline.mapstore.feature.combining;
 
 import com.hazelcast.config.InMemoryFormat;
-import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.SetOperation;
@@ -54,14 +53,16 @@ final class Run {
     private final GridRecordStore records;
     private final GridMapStore store;
     private final ShardLanes lanes;
+    private final NestedCalls nestedCalls;
     private final long now;
     private final Map<Data, RunRow> rows = new LinkedHashMap<>();
 
-    Run(MemberCore core, GridRecordStore records, long now) {
+    Run(MemberCore core, GridRecordStore records, NestedCalls nestedCalls, long now) {
         this.core = core;
         this.records = records;
         this.store = (GridMapStore) StoreArguments.of(records.getMapContainer()).store();
         this.lanes = core.lanes().of(records.getName(), records.getPartitionId());
+        this.nestedCalls = nestedCalls;
         this.now = now;
     }
 
@@ -92,17 +93,14 @@ final class Run {
         return true;
     }
 
-    /**
-     * An attempt is not ordinary, because its row has to judge its deadline and remember its id. Nor is a processor that can call its map,
-     * because Hazelcast runs such a call at once, on memory that lacks the run's writes.
-     */
+    /** An attempt is not ordinary, because its row has to judge its deadline and remember its id. */
     private boolean isOrdinary(State call) {
         if (call.getNewValue() instanceof Data value
                 && (value.getType() == AttemptEnvelope.TYPE_ID || value.totalSize() > MOST_BYTES / 2)) {
             return false;
         }
         return !call.isEntryProcessorOffloadable()
-                && !(call.getEntryProcessor() instanceof HazelcastInstanceAware)
+                && !nestedCalls.areExpectedOf(call.getEntryProcessor())
                 && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call)
                 && !core.member().engine().getOperationService().isCallTimedOut(call.getOperation());
     }
@@ -115,15 +113,18 @@ final class Run {
     /** Decides the head, and as many of the admitted operations behind it as the limits allow. */
     void decide(QueuedCall head, List<MapOperation> behind, BiConsumer<MapOperation, QueuedCall> followers) {
         long deadline = System.nanoTime() + LONGEST_NANOS;
-        long bytes = head.decide();
+        long bytes = nestedCalls.watch(head.processor(), true, records, head::decide);
+        if (!nestedCalls.trusts(head.processor())) {
+            return;
+        }
         int calls = 1;
         for (MapOperation operation : behind) {
             QueuedCall call = callOf(operation);
             boolean late = calls++ % CALLS_BETWEEN_CLOCK_READS == 0 && System.nanoTime() - deadline > 0;
-            if (late || bytes > MOST_BYTES || !call.canBeDecided()) {
+            if (late || bytes > MOST_BYTES || !call.canBeDecided() || !nestedCalls.trusts(call.processor())) {
                 return;
             }
-            bytes += call.decide();
+            bytes += nestedCalls.watch(call.processor(), false, records, call::decide);
             followers.accept(operation, call);
         }
     }

@@ -29,6 +29,7 @@ final class Runs implements GridRecordStore.Shortcut {
     private record PartitionTable(long stamp, long settledAt) {}
 
     private final MemberCore core;
+    private final NestedCalls nestedCalls = new NestedCalls();
     private final boolean takesPuts;
     private final boolean takesProcessors;
 
@@ -55,7 +56,7 @@ final class Runs implements GridRecordStore.Shortcut {
         if (records.getOffloadedOperations().size() < 2 || !takesWrite(operation)) {
             return ordinary;
         }
-        Run run = new Run(core, records, state.getNow());
+        Run run = new Run(core, records, nestedCalls, state.getNow());
         if (!run.isAllowed()) {
             return ordinary;
         }

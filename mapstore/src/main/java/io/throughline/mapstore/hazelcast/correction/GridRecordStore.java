@@ -87,6 +87,7 @@ public class GridRecordStore extends DefaultRecordStore {
     private List<ReadListener> readListeners = List.of();
     private @Nullable WholeMaps wholeMaps;
     private Shortcut shortcut = (state, ordinary, route) -> ordinary;
+    private Runnable onNestedCall = () -> {};
     private Runnable onOwnExpiry = () -> {};
     private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
     private Supplier<@Nullable RuntimeException> outage = () -> null;
@@ -170,6 +171,11 @@ public class GridRecordStore extends DefaultRecordStore {
 
     public void setShortcut(Shortcut quicker) {
         shortcut = quicker;
+    }
+
+    /** Sets who is told, and may throw, when the running step calls this map and partition. The step must reset it before it ends. */
+    public void onNestedCall(Runnable listener) {
+        onNestedCall = listener;
     }
 
     Shortcut shortcut() {
@@ -264,6 +270,7 @@ public class GridRecordStore extends DefaultRecordStore {
     public int beforeOperation() {
         if (StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
             queue().checkOwnedSinceArrival();
+            onNestedCall.run();
         }
         return super.beforeOperation();
     }

@@ -220,6 +220,48 @@ class CombiningWithFeaturesTest {
     }
 
     @Test
+    void a_lambda_that_calls_its_map_loses_no_write() {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        String neighbour = Partitions.neighbourOf(member, key);
+        awaitCombining(kv, key, "x");
+        EntryProcessor<String, String, String> nested = entry -> String.valueOf(kv.put(neighbour, "b"));
+
+        List<?> answers = answers(queued(
+                kv,
+                key,
+                () -> List.of(kv.setAsync(neighbour, "a"), kv.submitToKey(key, nested), rewrite(kv, neighbour))));
+
+        assertThat(answers.subList(1, 3)).isEqualTo(List.of("a", "b"));
+        kv.evict(neighbour);
+        assertThat(kv.get(neighbour)).isEqualTo("b");
+    }
+
+    @Test
+    void a_processor_that_begins_to_call_its_map_within_a_run_fails_once() {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        awaitCombining(kv, key, "x");
+        EntryProcessor<String, String, String> sometimes =
+                entry -> entry.getValue().equals("x") ? "" : kv.getOrDefault(key, "");
+
+        List<CompletionStage<?>> calls = queued(
+                kv,
+                key,
+                () -> List.of(
+                        kv.submitToKey(key, sometimes),
+                        kv.setAsync(key, "a"),
+                        kv.submitToKey(key, sometimes),
+                        kv.submitToKey(key, sometimes)));
+
+        assertThat(calls.get(2))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("HazelcastInstanceAware");
+        assertThat(calls.get(3)).succeedsWithin(PATIENCE).isEqualTo("a");
+    }
+
+    @Test
     void no_get_shows_the_value_of_a_put_that_was_turned_away_while_memory_has_an_older_one() throws Exception {
         IMap<String, String> kv = grid.kv();
         String key = Partitions.newKey(member);
@@ -254,6 +296,10 @@ class CombiningWithFeaturesTest {
         IMap<String, String> kv = grid.kv();
         String key = Partitions.newKey(member);
         awaitCombining(kv, key, "x");
+        EntryProcessor<String, String, Integer> length =
+                entry -> entry.getValue().length();
+        // A processor follows other calls only after it has been the head of a run.
+        answers(queued(kv, key, () -> List.of(kv.submitToKey(key, length), rewrite(kv, key))));
         kv.set(key, "x".repeat(300_000));
         double before = grid.combinedWrites();
         String neighbour = Partitions.neighbourOf(member, key);
@@ -261,10 +307,7 @@ class CombiningWithFeaturesTest {
         answers(queued(
                 kv,
                 key,
-                () -> List.of(
-                        kv.setAsync(neighbour, "a"),
-                        kv.submitToKey(key, entry -> entry.getValue().length()),
-                        kv.setAsync(neighbour, "b"))));
+                () -> List.of(kv.setAsync(neighbour, "a"), kv.submitToKey(key, length), kv.setAsync(neighbour, "b"))));
 
         assertThat(grid.combinedWrites()).as("the run ends after the processor").isEqualTo(before);
     }
@@ -306,7 +349,7 @@ class CombiningWithFeaturesTest {
     private <K, V> void awaitCombining(IMap<K, V> map, K key, V value) {
         double before = grid.combinedWrites();
         await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> {
-            answers(queued(map, key, () -> List.of(map.setAsync(key, value), rewrite(map, key))));
+            answers(queued(map, key, () -> List.of(map.setAsync(key, value), rewrite(map, key), rewrite(map, key))));
             return grid.combinedWrites() > before;
         });
     }
