@@ -20,8 +20,10 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.access.Evictions;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -31,9 +33,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -236,29 +240,61 @@ class MemberReadsTest {
     }
 
     @Test
-    void a_slow_load_neither_outlives_an_eviction_nor_prolongs_its_time_to_live() throws Exception {
-        String evicted = Partitions.newKey(client);
-        String staying = Partitions.neighbourOf(client, evicted);
-        HazelcastInstance owner = ownerOf(evicted);
-        grid.kv().setAll(Map.of(evicted, "v", staying, "v"));
-        dropCopies("kv");
+    void a_row_that_was_loaded_before_an_eviction_does_not_enter_memory() throws Exception {
+        String key = Partitions.newKey(client);
+        HazelcastInstance owner = ownerOf(key);
+        int partition = Partitions.of(client, key);
+        CompletableFuture<Void> changed = new CompletableFuture<>();
+        var queries = grid.meters().summary("throughline.load.keys", "shard", SHARD);
+        long before = queries.count();
+
+        var read = loadAfter(key, () -> {
+            // The partition thread stands still, so it gets to the eviction before the loaded row.
+            Partitions.engine(owner).getOperationService().execute(new PartitionTask(partition, changed::join));
+            new Evictions(MemberInternals.of(owner)).evict("kv", key, partition);
+        });
+        try {
+            await().until(() -> queries.count() > before);
+            database.execute(SHARD, "UPDATE kv.entries SET value = 'new' WHERE key = '" + key + "'");
+        } finally {
+            changed.complete(null);
+        }
+
+        assertThat(read.join()).containsEntry(key, cached("new"));
+        assertThat(grid.kv().get(key)).isEqualTo("new");
+    }
+
+    @Test
+    void a_slow_load_holds_up_no_operation_and_does_not_prolong_its_time_to_live() throws Exception {
+        String key = Partitions.newKey(client);
+        AtomicLong loading = new AtomicLong();
+
+        var read = loadAfter(key, () -> {
+            loading.set(System.currentTimeMillis());
+            Partitions.awaitOperations(ownerOf(key), key, 0);
+            // Hazelcast keeps whole seconds.
+            await().until(() -> System.currentTimeMillis() > loading.get() + 1_100);
+        });
+
+        assertThat(read.join()).containsEntry(key, cached("old"));
+        EntryView<String, String> entry = grid.kv().getEntryView(key);
+        assertThat(entry == null ? 0 : entry.getExpirationTime() - entry.getTtl())
+                .isLessThanOrEqualTo(loading.get());
+    }
+
+    /** Begins a read of a key that is not in memory, whose query waits until the action has ended. */
+    private CompletableFuture<Map<String, Reading<String>>> loadAfter(String key, Runnable action) throws Exception {
+        String inMemory = Partitions.neighbourOf(client, key);
+        grid.kv().set(inMemory, "v", 1, TimeUnit.HOURS);
+        grid.kv().set(key, "old");
+        grid.kv().evict(key);
         try (Connection holder = database.connect(SHARD);
                 Statement lock = holder.createStatement()) {
             lock.execute("BEGIN; LOCK TABLE kv.entries");
-            var read = kv.getAllAsync(List.of(evicted, staying)).toCompletableFuture();
-            Partitions.awaitOperations(owner, evicted, 1);
-            long loading = System.currentTimeMillis();
-            var eviction = Partitions.inBackground(() -> grid.kv().evict(evicted));
-            Partitions.awaitOperations(owner, evicted, 2);
-            Thread.sleep(1_100); // Hazelcast keeps whole seconds.
-            lock.execute("COMMIT");
-
-            assertThat(read.join().values()).containsOnly(cached("v"));
-            eviction.get();
-            assertThat(Partitions.inMemory(owner, evicted)).isNull();
-            EntryView<String, String> entry = grid.kv().getEntryView(staying);
-            assertThat(entry == null ? 0 : entry.getExpirationTime() - entry.getTtl())
-                    .isLessThanOrEqualTo(loading);
+            var read = kv.getAllAsync(List.of(key, inMemory)).toCompletableFuture();
+            await().until(() -> database.sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+            action.run();
+            return read;
         }
     }
 

@@ -19,6 +19,7 @@ public final class PendingLoad extends Pending {
     private volatile @Nullable Object column;
     private volatile @Nullable LoadClaim claim;
     private volatile int knownSize;
+    private volatile boolean onlySmall;
     private volatile @Nullable RowTimes times;
     private volatile long askedNanos;
 
@@ -61,8 +62,16 @@ public final class PendingLoad extends Pending {
         return knownSize;
     }
 
+    /** To be called before this is submitted. */
+    public void givesUpIfLarge() {
+        onlySmall = true;
+    }
+
     void foundTooLarge(int bytes) {
         knownSize = bytes;
+        if (onlySmall) {
+            fail(overloaded("its row exceeds its share of the query"));
+        }
     }
 
     ThroughlineException overloaded(String reason) {

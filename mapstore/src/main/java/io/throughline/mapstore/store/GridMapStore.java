@@ -454,14 +454,11 @@ public final class GridMapStore
 
     @Override
     public List<PendingLoad> beginLoads(List<Object> keys, int partition, boolean oneOfMany, Runnable ended) {
-        MapWiring map = map();
-        ShardLanes lanes = map.lanesOf(partition);
+        ShardLanes lanes = map().lanesOf(partition);
         List<PendingLoad> loads = new ArrayList<>(keys.size());
         for (Object key : keys) {
-            PendingLoad load;
-            try {
-                load = new PendingLoad(map.address(Verb.LOAD, key, partition), map.readTimeout());
-            } catch (RefusedException refusedByLoad) {
+            PendingLoad load = loadOf(key, partition);
+            if (load == null) {
                 return List.of();
             }
             if (oneOfMany) {
@@ -476,11 +473,25 @@ public final class GridMapStore
     @Override
     public @Nullable Object value(PendingLoad load) {
         try {
-            load.await();
-            Object column = load.column();
-            return column == null ? null : EndingValue.wrap(map().value(load.address(), column), load);
+            return uncountedValue(load);
         } catch (ThroughlineException e) {
             throw refusals().answer(e);
+        }
+    }
+
+    @Override
+    public @Nullable Object uncountedValue(PendingLoad load) {
+        load.await();
+        Object column = load.column();
+        return column == null ? null : EndingValue.wrap(map().value(load.address(), column), load);
+    }
+
+    @Override
+    public @Nullable PendingLoad loadOf(Object key, int partition) {
+        try {
+            return new PendingLoad(map().address(Verb.LOAD, key, partition), map().readTimeout());
+        } catch (RefusedException refusedByLoad) {
+            return null;
         }
     }
 

@@ -40,6 +40,9 @@ public final class SideBySide {
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(Long.getLong("warmUpSeconds", 20));
     private static final double WARM_BELOW_PERCENT = 5;
 
+    /** The JVM counts a compilation only at its end, so a long one makes a round look quiet. */
+    private static final int QUIET_ROUNDS = 3;
+
     /** @param entries that each call reads or writes */
     public record Workload(int callers, int entries, Function<IMap<String, String>, CompletionStage<?>> call) {}
 
@@ -86,16 +89,18 @@ public final class SideBySide {
     private static void warmUp(String name, Callable<Turn> on, Callable<Turn> off) throws Exception {
         long began = System.nanoTime();
         double compiling;
+        int quietRounds = 0;
         do {
             Clocks round = Clocks.now();
             on.call();
             off.call();
             compiling = round.percentCompilingSince();
-        } while (compiling >= WARM_BELOW_PERCENT && System.nanoTime() - began < LONGEST_WARM_UP.toNanos());
+            quietRounds = compiling < WARM_BELOW_PERCENT ? quietRounds + 1 : 0;
+        } while (quietRounds < QUIET_ROUNDS && System.nanoTime() - began < LONGEST_WARM_UP.toNanos());
         print(
                 name,
                 "%s after %.0f s, with compiling at %.1f %%",
-                compiling < WARM_BELOW_PERCENT ? "warm" : "NOT WARM (raise -DwarmUpSeconds)",
+                quietRounds == QUIET_ROUNDS ? "warm" : "NOT WARM (raise -DwarmUpSeconds)",
                 (System.nanoTime() - began) / 1e9,
                 compiling);
     }

@@ -86,7 +86,7 @@ final class Run {
         Record<?> record = records.getRecordOrNull(key, false);
         if (rows.size() == MOST_KEYS
                 || (record == null && !(operation instanceof SetOperation))
-                || !InputCheck.accepts(key, operation)) {
+                || !InputCheck.accepts(key, records)) {
             return false;
         }
         rows.put(key, new RunRow(store, key, record == null ? null : (Data) record.getValue()));

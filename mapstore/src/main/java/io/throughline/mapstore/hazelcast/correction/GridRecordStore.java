@@ -122,6 +122,15 @@ public class GridRecordStore extends DefaultRecordStore {
         return queue().operations();
     }
 
+    /** Returns a number that changes whenever an operation enters the queue, or the member gains the partition. */
+    public int changeStamp() {
+        return queue().changeStamp();
+    }
+
+    public void advanceChangeStamp() {
+        queue().advanceChangeStamp();
+    }
+
     OperationQueue newQueue(AtomicInteger gains) {
         return new OperationQueue(newOperations.get(), new TransactionLocks(this), gains);
     }

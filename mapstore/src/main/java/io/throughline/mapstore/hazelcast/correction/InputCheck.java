@@ -120,16 +120,19 @@ public final class InputCheck {
         }
     }
 
-    /** Tells whether {@link #checkKey} lets a key of our own types pass, without counting a refusal. */
-    public static boolean accepts(Data key, MapOperation operation) {
-        if (StoreArguments.of(operation.getMapContainer()).store().takesSerializedKeys()) {
+    /** Tells whether a key has one of our own types and would pass {@link #checkKey}, without counting a refusal. */
+    public static boolean accepts(Data key, GridRecordStore records) {
+        MapContainer map = records.getMapContainer();
+        if (StoreArguments.of(map).store().takesSerializedKeys()) {
             return true;
         }
-        NodeEngine engine = operation.getNodeEngine();
+        if (!isOwnKey(key, map)) {
+            return false;
+        }
+        NodeEngine engine = map.getMapServiceContext().getNodeEngine();
         try {
             Data plain = engine.toData(engine.toObject(key));
-            return plain.equals(key)
-                    && engine.getPartitionService().getPartitionId(plain) == operation.getPartitionId();
+            return plain.equals(key) && records.isInPartition(plain);
         } catch (RuntimeException unreadable) {
             return false;
         }

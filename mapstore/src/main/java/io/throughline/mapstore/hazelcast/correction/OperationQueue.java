@@ -18,6 +18,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
     private final TransactionLocks locks;
     private final AtomicInteger gains;
     private int knownGains;
+    private int changes;
 
     /** How many operations at the head of the queue arrived before the member last gained the partition. */
     private int outdated;
@@ -56,6 +57,14 @@ final class OperationQueue extends AbstractSet<MapOperation> {
         }
     }
 
+    int changeStamp() {
+        return changes + gains.get();
+    }
+
+    void advanceChangeStamp() {
+        changes++;
+    }
+
     private void noteGain() {
         if (knownGains != gains.get()) {
             knownGains = gains.get();
@@ -68,6 +77,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
         noteGain();
         boolean added = operations.add(operation);
         if (added) {
+            advanceChangeStamp();
             locks.arrived(operation);
         }
         return added;

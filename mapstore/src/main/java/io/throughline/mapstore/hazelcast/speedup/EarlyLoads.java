@@ -51,6 +51,14 @@ public final class EarlyLoads {
         /** Waits for it, and throws what {@code MapLoader.load} would. */
         @Nullable
         Object value(PendingLoad load);
+
+        /** As {@link #value}, for a caller that tells no client of the {@code ThroughlineException}. */
+        @Nullable
+        Object uncountedValue(PendingLoad load);
+
+        /** Returns a key's load without queueing it, or null if the key has to be refused. */
+        @Nullable
+        PendingLoad loadOf(Object key, int partition);
     }
 
     private static final Logger log = LoggerFactory.getLogger(EarlyLoads.class);

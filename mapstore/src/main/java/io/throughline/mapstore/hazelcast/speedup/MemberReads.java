@@ -12,6 +12,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
@@ -23,11 +24,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@link ReadMessage}s. Each partition thread gets one task, which reads its hits from memory and queues one {@link MissesOperation}
- * for each partition that has other keys. Nothing is invoked, forwarded or tried again.
+ * Serves {@link ReadMessage}s. Each partition thread gets one task, which reads its hits from memory. The other keys go to
+ * {@link UnqueuedLoads}, or to one {@link MissesOperation} for each partition. Nothing is invoked, forwarded or tried again.
  *
  * <p><b>Invariants.</b> (1) The thread that reads the connection queues the tasks, so they overtake no earlier write of that client.
  * (2) A key gets the value that a get would return, or stays unanswered. The client then sends that get, which waits, follows a migration
@@ -139,8 +141,12 @@ public final class MemberReads implements ClientMessages.Link {
         @Override
         protected void processMessage() {
             Map<Integer, List<Wanted>> missed = readHits();
-            missed.forEach((partition, its) ->
-                    PartitionRunners.runNow(new PartitionTask(partition, () -> queue(partition, its))));
+            Map<ShardLanes, UnqueuedLoads> byShard = new HashMap<>();
+            missed.forEach((partition, its) -> byShard.computeIfAbsent(
+                            lanes.of(request.map(), partition),
+                            first -> new UnqueuedLoads(engine, memory, request.map()))
+                    .add(new Misses(request, endpoint.getUuid(), answer, its)));
+            byShard.forEach((shard, loads) -> loads.submitTo(shard));
             if (missed.size() <= FEW_PARTITIONS) {
                 missed.keySet()
                         .forEach(partition -> lanes.of(request.map(), partition).allLoadsCame());
@@ -169,59 +175,73 @@ public final class MemberReads implements ClientMessages.Link {
             }
             return missed;
         }
-
-        /** The operation can outlast its request, which the heap's gate counts, so it takes room of its own. */
-        private void queue(int partition, List<Wanted> missed) {
-            long bytes = BYTES_OF_OPERATION + bytesOf(missed);
-            if (!answers.take(bytes)) {
-                leaveUnanswered(missed);
-                return;
-            }
-            List<Data> missedKeys = new ArrayList<>(missed.size());
-            missed.forEach(wanted -> missedKeys.add(wanted.key()));
-            MissesOperation read = new MissesOperation(request.map(), missedKeys, request.threadId());
-            read.setNodeEngine(engine).setPartitionId(partition).setCallerUuid(endpoint.getUuid());
-            OperationAccessor.setCallerAddress(read, engine.getThisAddress());
-            OperationAccessor.setCallId(read, NO_INVOCATION);
-            read.setOperationResponseHandler(new Misses(answer, missed, bytes));
-            engine.getOperationService().run(read);
-        }
-
-        private void leaveUnanswered(List<Wanted> missed) {
-            missed.forEach(wanted -> answer.settle(wanted.index(), null));
-        }
     }
 
-    private static long bytesOf(List<Wanted> keys) {
-        long bytes = 0;
-        for (Wanted wanted : keys) {
-            bytes += wanted.key().getHeapCost();
-        }
-        return bytes;
-    }
-
-    /** Takes one operation's result into the answer. */
-    private final class Misses implements OperationResponseHandler<MissesOperation> {
+    /** Takes the missed keys of one partition into the answer. */
+    private final class Misses implements UnqueuedLoads.Misses, OperationResponseHandler<MissesOperation> {
 
         private final ReadAnswers.Answer answer;
-        private final List<Wanted> keys;
-        private final long bytes;
+        private final String map;
+        private final UUID caller;
+        private final long threadId;
+        private final List<Wanted> wanted;
+        private final List<Data> keys;
 
-        Misses(ReadAnswers.Answer answer, List<Wanted> keys, long bytes) {
+        Misses(ReadMessage request, UUID caller, ReadAnswers.Answer answer, List<Wanted> wanted) {
             this.answer = answer;
-            this.keys = keys;
-            this.bytes = bytes;
+            this.map = request.map();
+            this.caller = caller;
+            this.threadId = request.threadId();
+            this.wanted = wanted;
+            this.keys = new ArrayList<>(wanted.size());
+            wanted.forEach(each -> keys.add(each.key()));
+        }
+
+        @Override
+        public int partition() {
+            return wanted.get(0).partition();
+        }
+
+        @Override
+        public List<Data> keys() {
+            return keys;
+        }
+
+        @Override
+        public void settle(int index, @Nullable Data value, @Nullable GridRecordStore records) {
+            if (answer.settle(wanted.get(index).index(), value) && records != null) {
+                counts.count(records.getName(), false);
+                memory.countInStatistics(records, 1, answer.ageNanos());
+            }
+        }
+
+        /** The operation can outlast its request, which the heap's gate counts, so it takes room of its own. */
+        @Override
+        public void queue() {
+            if (!answers.take(bytes())) {
+                wanted.forEach(each -> answer.settle(each.index(), null));
+                return;
+            }
+            MissesOperation read = new MissesOperation(map, new ArrayList<>(keys), threadId);
+            read.setNodeEngine(engine).setPartitionId(partition()).setCallerUuid(caller);
+            OperationAccessor.setCallerAddress(read, engine.getThisAddress());
+            OperationAccessor.setCallId(read, NO_INVOCATION);
+            read.setOperationResponseHandler(this);
+            PartitionRunners.runNow(new PartitionTask(
+                    partition(), () -> engine.getOperationService().run(read)));
+        }
+
+        private long bytes() {
+            return BYTES_OF_OPERATION
+                    + keys.stream().mapToLong(Data::getHeapCost).sum();
         }
 
         @Override
         public void sendResponse(MissesOperation read, @Nullable Object result) {
-            answers.giveBack(bytes);
-            for (Wanted wanted : keys) {
-                Data value = result instanceof MapEntries found ? valueOf(wanted.key(), found) : null;
-                if (answer.settle(wanted.index(), value) && read.getRecordStore() instanceof GridRecordStore records) {
-                    counts.count(read.getName(), false);
-                    memory.countInStatistics(records, 1, answer.ageNanos());
-                }
+            answers.giveBack(bytes());
+            GridRecordStore records = read.getRecordStore() instanceof GridRecordStore ours ? ours : null;
+            for (int index = 0; index < keys.size(); index++) {
+                settle(index, result instanceof MapEntries found ? valueOf(keys.get(index), found) : null, records);
             }
         }
 

@@ -73,6 +73,7 @@ class CombiningTest {
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private EmbeddedGrid grid;
+    private HazelcastInstance client;
     private HazelcastInstance owner;
     private IMap<String, String> kv;
     private String key;
@@ -81,13 +82,15 @@ class CombiningTest {
     @BeforeAll
     void start(GridDatabase database) {
         grid = EmbeddedGrid.start(database, 2, yaml -> yaml + "write: {timeout: 60s}\n");
-        kv = grid.newClient().getMap("kv");
+        client = grid.newClient();
+        kv = client.getMap("kv");
         kv.get("assigns the partitions");
         grid.awaitSafe();
     }
 
     @AfterAll
     void stop() {
+        client.shutdown();
         grid.close();
     }
 

@@ -1,0 +1,162 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.Clock;
+import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.batch.PendingLoad;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.InputCheck;
+import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.hazelcast.shared.ReadMessage;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the misses that one read message has for one shard and one partition thread, without an operation.
+ *
+ * <p><b>Invariant.</b> A row is used only if its partition's queue was empty before the load, and its {@linkplain GridRecordStore#changeStamp
+ * stamp} is the same afterwards. Every write and eviction passes that queue, so the result is the same as if the load had waited in it.
+ *
+ * <p>Only the partition thread uses it, except for counting the loads that have ended.
+ */
+final class UnqueuedLoads {
+
+    /** The missed keys of one partition. */
+    interface Misses {
+
+        int partition();
+
+        List<Data> keys();
+
+        /** @param value {@link ReadMessage#ABSENT} if there is no row, and null if the load has failed */
+        void settle(int index, @Nullable Data value, GridRecordStore records);
+
+        /** Reads the keys with an operation instead. */
+        void queue();
+    }
+
+    private record Begun(Misses misses, GridRecordStore records, int stamp, List<PendingLoad> loads) {}
+
+    private final NodeEngineImpl engine;
+    private final MemoryHits memory;
+    private final String map;
+    private final long beforeLoad = Clock.currentTimeMillis();
+    private final List<Begun> begun = new ArrayList<>();
+
+    UnqueuedLoads(NodeEngineImpl engine, MemoryHits memory, String map) {
+        this.engine = engine;
+        this.memory = memory;
+        this.map = map;
+    }
+
+    void add(Misses misses) {
+        GridRecordStore records = memory.readable(map, misses.partition());
+        if (records == null || !records.getOffloadedOperations().isEmpty() || !begins(misses, records)) {
+            misses.queue();
+        }
+    }
+
+    /** The record stores of features have their own rules for loads, and a user's view can be slow for one key. */
+    private boolean begins(Misses misses, GridRecordStore records) {
+        StoreArguments arguments = StoreArguments.of(records.getMapContainer());
+        if (records.getClass() != GridRecordStore.class
+                || arguments.store().hasOtherWriters()
+                || arguments.store().readsBack()
+                || records.getInMemoryFormat() != InMemoryFormat.BINARY) {
+            return false;
+        }
+        List<PendingLoad> loads = new ArrayList<>(misses.keys().size());
+        for (Data key : misses.keys()) {
+            boolean ordinary = !records.isLocked(key) && InputCheck.accepts(key, records);
+            PendingLoad load = ordinary ? storeOf(records).loadOf(arguments.key(key), misses.partition()) : null;
+            if (load == null) {
+                return false;
+            }
+            loads.add(load);
+        }
+        return begun.add(new Begun(misses, records, records.changeStamp(), loads));
+    }
+
+    private static EarlyLoads.Store storeOf(GridRecordStore records) {
+        return (EarlyLoads.Store) StoreArguments.of(records.getMapContainer()).store();
+    }
+
+    /** All loads join one query. No operation accounts for their memory, so they give up on rows that exceed their share of it. */
+    void submitTo(ShardLanes lanes) {
+        List<PendingLoad> loads = new ArrayList<>();
+        begun.forEach(part -> loads.addAll(part.loads()));
+        AtomicInteger lacking = new AtomicInteger(loads.size());
+        Runnable ended = () -> {
+            if (lacking.decrementAndGet() == 0) {
+                engine.getOperationService()
+                        .execute(new PartitionTask(loads.get(0).partition(), this::finishAll));
+            }
+        };
+        for (PendingLoad load : loads) {
+            load.givesUpIfLarge();
+            load.whenDone(ended);
+        }
+        if (!loads.isEmpty() && !lanes.submitAtOnce(loads)) {
+            begun.forEach(part -> part.misses().queue());
+        }
+    }
+
+    private void finishAll() {
+        for (Begun part : begun) {
+            int partition = part.misses().partition();
+            if (memory.readable(map, partition) == part.records()
+                    && part.records().changeStamp() == part.stamp()) {
+                PartitionRunners.runNow(new PartitionTask(partition, () -> finish(part)));
+            } else {
+                part.misses().queue();
+            }
+        }
+    }
+
+    private void finish(Begun part) {
+        for (int index = 0; index < part.loads().size(); index++) {
+            part.misses()
+                    .settle(
+                            index,
+                            keep(
+                                    part.records(),
+                                    part.misses().keys().get(index),
+                                    part.loads().get(index)),
+                            part.records());
+        }
+    }
+
+    /** Another message may be loading the same key. The first row to arrive counts, so that no reader goes back to an older one. */
+    private @Nullable Data keep(GridRecordStore records, Data key, PendingLoad load) {
+        Record<?> record = records.getRecordOrNull(key, false);
+        if (record == null) {
+            Object row;
+            try {
+                row = storeOf(records).uncountedValue(load);
+            } catch (ThroughlineException leftToTheSingleGet) {
+                return null;
+            }
+            if (row == null) {
+                records.advanceChangeStamp();
+                return ReadMessage.ABSENT;
+            }
+            record = records.onLoadRecord(
+                    key,
+                    records.getOldValueWithTtlTupleOrNull(Serialization.forHazelcast(row), beforeLoad),
+                    false,
+                    engine.getThisAddress(),
+                    beforeLoad);
+        }
+        records.accessRecord(key, record, beforeLoad);
+        return (Data) record.getValue();
+    }
+}
