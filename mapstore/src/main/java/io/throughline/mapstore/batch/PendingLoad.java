@@ -63,7 +63,7 @@ public final class PendingLoad extends Pending {
     }
 
     /** To be called before this is submitted. */
-    public void givesUpIfLarge() {
+    void givesUpIfLarge() {
         onlySmall = true;
     }
 

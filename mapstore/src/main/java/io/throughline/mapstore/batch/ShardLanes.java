@@ -180,6 +180,13 @@ public final class ShardLanes implements AutoCloseable {
         offer(loadLane(), load, "read.queue-limit");
     }
 
+    /** As {@link #submitAtOnce}, for loads that belong to no operation. Nothing accounts for their memory, so they give up on large rows. */
+    public boolean submitSmallAtOnce(List<PendingLoad> together) {
+        shardWriter.use();
+        together.forEach(PendingLoad::givesUpIfLarge);
+        return loadLane().offerAll(together);
+    }
+
     /** Queues loads of one call, and never waits. False, and nothing is done, where the next batch has no room for them all. */
     public boolean submitAtOnce(List<PendingLoad> together) {
         shardWriter.use();

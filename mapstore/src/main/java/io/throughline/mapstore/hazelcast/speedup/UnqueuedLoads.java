@@ -90,7 +90,6 @@ final class UnqueuedLoads {
         return (EarlyLoads.Store) StoreArguments.of(records.getMapContainer()).store();
     }
 
-    /** All loads join one query. No operation accounts for their memory, so they give up on rows that exceed their share of it. */
     void submitTo(ShardLanes lanes) {
         List<PendingLoad> loads = new ArrayList<>();
         begun.forEach(part -> loads.addAll(part.loads()));
@@ -101,11 +100,8 @@ final class UnqueuedLoads {
                         .execute(new PartitionTask(loads.get(0).partition(), this::finishAll));
             }
         };
-        for (PendingLoad load : loads) {
-            load.givesUpIfLarge();
-            load.whenDone(ended);
-        }
-        if (!loads.isEmpty() && !lanes.submitAtOnce(loads)) {
+        loads.forEach(load -> load.whenDone(ended));
+        if (!loads.isEmpty() && !lanes.submitSmallAtOnce(loads)) {
             begun.forEach(part -> part.misses().queue());
         }
     }
