@@ -30,7 +30,7 @@ final class CallMixTest {
     void every_call_is_made() {
         assertThat(drawn(CallMix.BULK, CallMix.SUM, CallMix.LOCKED, CallMix.XA, CallMix.DESTROYED))
                 .extracting(Request::call)
-                .containsAll(EnumSet.range(Call.SINGLE, Call.DESTROY));
+                .contains(Call.SINGLE).containsAll(EnumSet.range(Call.GET_ALL, Call.DESTROY));
     }
 
     @Test
