@@ -30,7 +30,8 @@ final class CallMixTest {
     void every_call_is_made() {
         assertThat(drawn(CallMix.BULK, CallMix.SUM, CallMix.LOCKED, CallMix.XA, CallMix.DESTROYED))
                 .extracting(Request::call)
-                .contains(Call.SINGLE).containsAll(EnumSet.range(Call.GET_ALL, Call.DESTROY));
+                .contains(Call.SINGLE)
+                .containsAll(EnumSet.range(Call.GET_ALL, Call.DESTROY));
     }
 
     @Test

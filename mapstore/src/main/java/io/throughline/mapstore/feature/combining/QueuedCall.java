@@ -29,6 +29,7 @@ import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
 import io.throughline.mapstore.store.Refusals;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class QueuedCall {
 
     private final MapOperation operation;
-    private final RunRow row;
+    private RunRow row;
     private final Refusals refusals;
     private final long beforeCommit;
 
@@ -53,6 +54,7 @@ final class QueuedCall {
     private @Nullable Throwable fault;
 
     private boolean succeeded;
+    private boolean guarded;
 
     QueuedCall(MapOperation operation, RunRow row, Refusals refusals, long beforeCommit) {
         this.operation = operation;
@@ -68,6 +70,15 @@ final class QueuedCall {
     @Nullable
     EntryProcessor<?, ?, ?> processor() {
         return operation instanceof EntryOperation ? operation.createState().getEntryProcessor() : null;
+    }
+
+    MapOperation operation() {
+        return operation;
+    }
+
+    /** The run's commit will not cover this call, which then stores for itself in its turn. */
+    void leaveRun() {
+        row = row.unsentCopy();
     }
 
     /** The input is unknown if the set that should have provided it was refused. */
@@ -122,7 +133,7 @@ final class QueuedCall {
             return failing(() -> refusals.answer(failure));
         }
         if (isProcessor && !inputIsStored) {
-            return failing(() -> refusals.answer(inputNotStored()));
+            return failing(() -> refusals.answer(inputNotStored(Objects.requireNonNull(source).row)));
         }
         boolean onlyReads = isProcessor ? !writes : isGet(operation);
         if (onlyReads && row.isWritten() && source != null && !source.succeeded) {
@@ -143,8 +154,8 @@ final class QueuedCall {
         return row.isWritten() ? resuming(PutOpSteps.STORE, route) : ordinary;
     }
 
-    private ThroughlineException inputNotStored() {
-        return row.operation()
+    static ThroughlineException inputNotStored(RunRow failed) {
+        return failed.operation()
                 .refused(
                         ErrorCode.DATABASE_REFUSED,
                         "its entry processor ran on the value of an earlier write, which has failed",
@@ -182,6 +193,10 @@ final class QueuedCall {
     /** Must be called before the operation's first step, at which Hazelcast wraps the handler in the one that ends the turn. */
     @SuppressWarnings("unchecked") // Hazelcast returns the raw type.
     void guardAnswer() {
+        if (guarded) {
+            return;
+        }
+        guarded = true;
         OperationResponseHandler<Operation> caller = operation.getOperationResponseHandler();
         operation.setOperationResponseHandler((same, response) -> {
             boolean failed = response instanceof Throwable || response instanceof CallTimeoutResponse;

@@ -4,22 +4,30 @@ import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
 import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.spi.impl.operationservice.Operation;
+import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.InputCheck;
+import io.throughline.mapstore.hazelcast.shared.ResumableStore;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.MemberCore;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An unbroken sequence of puts, entry processors and gets at the head of a partition's queue, which share one commit. Hazelcast would
@@ -54,15 +62,26 @@ final class Run {
     private final GridMapStore store;
     private final ShardLanes lanes;
     private final NestedCalls nestedCalls;
+    private final Map<MapOperation, QueuedCall> awaitingTurn;
     private final long now;
     private final Map<Data, RunRow> rows = new LinkedHashMap<>();
+    private final List<QueuedCall> decided = new ArrayList<>();
+    private boolean endedByNestedCall;
+    private boolean committed;
+    private boolean answered;
 
-    Run(MemberCore core, GridRecordStore records, NestedCalls nestedCalls, long now) {
+    Run(
+            MemberCore core,
+            GridRecordStore records,
+            NestedCalls nestedCalls,
+            Map<MapOperation, QueuedCall> awaitingTurn,
+            long now) {
         this.core = core;
         this.records = records;
         this.store = (GridMapStore) StoreArguments.of(records.getMapContainer()).store();
         this.lanes = core.lanes().of(records.getName(), records.getPartitionId());
         this.nestedCalls = nestedCalls;
+        this.awaitingTurn = awaitingTurn;
         this.now = now;
     }
 
@@ -105,32 +124,103 @@ final class Run {
                 && !core.member().engine().getOperationService().isCallTimedOut(call.getOperation());
     }
 
-    QueuedCall callOf(MapOperation admitted) {
+    private QueuedCall callOf(MapOperation admitted) {
         RunRow row = Objects.requireNonNull(rows.get(admitted.createState().getKey()));
         return new QueuedCall(admitted, row, core.refusals(), now);
     }
 
+    /** Returns the first step of the head, which is the first of the admitted operations. */
+    Step<?> begin(List<MapOperation> admitted, Step<?> ordinary, Route route) {
+        QueuedCall head = callOf(admitted.get(0));
+        head.guardAnswer();
+        // No processor may run outside a step, before which Hazelcast checks that the member still serves the
+        // partition.
+        return new IMapOpStep() {
+            @Override
+            public void runStep(State state) {
+                decide(head, admitted.subList(1, admitted.size()));
+            }
+
+            @Override
+            public @Nullable Step<?> nextStep(State state) {
+                if (answered) {
+                    return null;
+                }
+                return committed
+                        ? head.firstStep(ordinary, route)
+                        : new ResumableStore(Run.this::commit, () -> head.firstStep(ordinary, route));
+            }
+        };
+    }
+
     /** Decides the head, and as many of the admitted operations behind it as the limits allow. */
-    void decide(QueuedCall head, List<MapOperation> behind, BiConsumer<MapOperation, QueuedCall> followers) {
+    private void decide(QueuedCall head, List<MapOperation> behind) {
         long deadline = System.nanoTime() + LONGEST_NANOS;
-        long bytes = nestedCalls.watch(head.processor(), true, records, head::decide);
-        if (!nestedCalls.trusts(head.processor())) {
-            return;
-        }
-        int calls = 1;
+        long bytes = decide(head);
         for (MapOperation operation : behind) {
             QueuedCall call = callOf(operation);
-            boolean late = calls++ % CALLS_BETWEEN_CLOCK_READS == 0 && System.nanoTime() - deadline > 0;
-            if (late || bytes > MOST_BYTES || !call.canBeDecided() || !nestedCalls.trusts(call.processor())) {
+            boolean late = decided.size() % CALLS_BETWEEN_CLOCK_READS == 0 && System.nanoTime() - deadline > 0;
+            if (late || bytes > MOST_BYTES || endedByNestedCall || !call.canBeDecided()) {
                 return;
             }
-            bytes += nestedCalls.watch(call.processor(), false, records, call::decide);
-            followers.accept(operation, call);
+            bytes += decide(call);
+            awaitingTurn.put(operation, call);
         }
     }
 
-    /** Returns when each row has an outcome. It is called as a {@link ResumableStore}. */
-    void commit() {
+    private long decide(QueuedCall call) {
+        records.onNestedCall(() -> endBefore(call));
+        try {
+            return call.decide();
+        } finally {
+            records.onNestedCall(() -> {});
+            decided.add(call);
+        }
+    }
+
+    /**
+     * A processor is calling its own map. Hazelcast runs that call at once, with any load or store on the partition thread (5.7.0,
+     * {@code MapOperation.isMapStoreOffloadEnabled}). It must find the calls before the processor complete, so they commit and take their turns now.
+     */
+    private void endBefore(QueuedCall caller) {
+        endedByNestedCall = true;
+        nestedCalls.expectOf(caller.processor());
+        if (decided.isEmpty() || answered) {
+            return;
+        }
+        if (!committed) {
+            caller.leaveRun();
+            commit();
+        }
+        for (RunRow row : rows.values()) {
+            if (row.writes() > 0 && !row.isWritten()) {
+                throw core.refusals().answer(QueuedCall.inputNotStored(row));
+            }
+        }
+        answered = true;
+        QueuedCall head = decided.get(0);
+        awaitingTurn.put(head.operation(), head);
+        decided.forEach(call -> takeTurn(call.operation(), call == head));
+    }
+
+    /** Does what Hazelcast's {@code StepRunner} would do next. That has already arranged for the head to leave the queue with its answer. */
+    @SuppressWarnings("unchecked") // Hazelcast returns the raw type.
+    private void takeTurn(MapOperation operation, boolean isHead) {
+        StepSupplier steps = new StepSupplier(operation);
+        if (!isHead) {
+            OperationResponseHandler<Operation> caller = operation.getOperationResponseHandler();
+            operation.setOperationResponseHandler((same, response) -> {
+                records.getOffloadedOperations().remove(operation);
+                caller.sendResponse(same, response);
+            });
+        }
+        for (Runnable step = steps.get(); step != null; step = steps.get()) {
+            step.run();
+        }
+    }
+
+    /** Returns when each row has an outcome. On the lane's thread, it may throw as a {@link ResumableStore} does. */
+    private void commit() {
         List<RunRow> open = rows.values().stream().filter(RunRow::isUnsent).toList();
         for (int index = 0; index < open.size(); index++) {
             // Only the first takes the place of a single store. The others wait for room,
@@ -141,6 +231,7 @@ final class Run {
         if (open.stream().anyMatch(RunRow::isUnsent)) {
             throw new BeginAgainException();
         }
+        committed = true;
         int covered = rows.values().stream()
                 .filter(RunRow::isWritten)
                 .mapToInt(RunRow::writes)

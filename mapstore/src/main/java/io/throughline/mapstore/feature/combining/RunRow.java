@@ -39,6 +39,10 @@ final class RunRow {
         this.value = inMemory;
     }
 
+    RunRow unsentCopy() {
+        return new RunRow(store, key, value);
+    }
+
     boolean isKnown() {
         return value != null || lastWriter != null;
     }

@@ -8,8 +8,6 @@ import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
-import io.throughline.mapstore.hazelcast.shared.ResumableStore;
-import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.store.MemberCore;
 import java.util.List;
@@ -56,7 +54,7 @@ final class Runs implements GridRecordStore.Shortcut {
         if (records.getOffloadedOperations().size() < 2 || !takesWrite(operation)) {
             return ordinary;
         }
-        Run run = new Run(core, records, nestedCalls, state.getNow());
+        Run run = new Run(core, records, nestedCalls, followers, state.getNow());
         if (!run.isAllowed()) {
             return ordinary;
         }
@@ -68,13 +66,7 @@ final class Runs implements GridRecordStore.Shortcut {
         if (queued.stream().skip(1).allMatch(QueuedCall::isGet)) {
             return ordinary;
         }
-        QueuedCall head = run.callOf(operation);
-        head.guardAnswer();
-        // No processor may run outside a step, before which Hazelcast checks that the member still serves the
-        // partition.
-        return RoutedStep.step(
-                same -> run.decide(head, queued.subList(1, queued.size()), followers::put),
-                new ResumableStore(run::commit, () -> head.firstStep(ordinary, route)));
+        return run.begin(queued, ordinary, route);
     }
 
     private boolean takesWrite(MapOperation operation) {

@@ -28,12 +28,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -238,27 +240,60 @@ class CombiningWithFeaturesTest {
     }
 
     @Test
-    void a_processor_that_begins_to_call_its_map_within_a_run_fails_once() {
+    void a_processor_that_begins_to_call_its_map_within_a_run_finds_the_calls_before_it_complete() {
         IMap<String, String> kv = grid.kv();
         String key = Partitions.newKey(member);
+        String neighbour = Partitions.neighbourOf(member, key);
         awaitCombining(kv, key, "x");
-        EntryProcessor<String, String, String> sometimes =
-                entry -> entry.getValue().equals("x") ? "" : kv.getOrDefault(key, "");
+
+        kv.set(neighbour, "old", 1, TimeUnit.MINUTES);
+
+        AtomicInteger processed = new AtomicInteger();
+        EntryProcessor<String, String, String> sometimes = entry -> entry.setValue(
+                entry.getValue() + (processed.incrementAndGet() == 3 ? kv.put(neighbour, "nested") : "+"));
+        double before = grid.combinedWrites();
+
+        List<?> answers = answers(queued(
+                kv,
+                key,
+                () -> List.of(
+                        kv.submitToKey(key, sometimes),
+                        kv.putAsync(neighbour, "a"),
+                        kv.submitToKey(key, sometimes),
+                        kv.submitToKey(key, sometimes),
+                        kv.getAsync(neighbour),
+                        kv.submitToKey(key, sometimes))));
+
+        assertThat(answers).isEqualTo(List.of("x", "old", "x+", "x++", "nested", "x++a"));
+        assertThat(processed).hasValue(4);
+        assertThat(grid.combinedWrites() - before).isEqualTo(2);
+
+        kv.evictAll();
+        assertThat(kv.getAll(Set.of(key, neighbour))).isEqualTo(Map.of(key, "x++a+", neighbour, "nested"));
+    }
+
+    @Test
+    void a_call_of_a_processor_to_its_map_is_refused_if_the_commit_before_it_is() {
+        IMap<String, String> kv = grid.kv();
+        String key = Partitions.newKey(member);
+        String neighbour = Partitions.neighbourOf(member, key);
+        awaitCombining(kv, key, "x");
+        grid.database().execute(SHARD, "ALTER TABLE kv.entries ADD CONSTRAINT good CHECK (value <> 'bad')");
 
         List<CompletionStage<?>> calls = queued(
                 kv,
                 key,
                 () -> List.of(
-                        kv.submitToKey(key, sometimes),
-                        kv.setAsync(key, "a"),
-                        kv.submitToKey(key, sometimes),
-                        kv.submitToKey(key, sometimes)));
+                        kv.setAsync(key, "bad"),
+                        kv.submitToKey(key, entry -> kv.put(neighbour, "saw " + entry.getValue()))));
 
-        assertThat(calls.get(2))
-                .failsWithin(PATIENCE)
-                .withThrowableThat()
-                .withMessageContaining("HazelcastInstanceAware");
-        assertThat(calls.get(3)).succeedsWithin(PATIENCE).isEqualTo("a");
+        assertThat(calls)
+                .allSatisfy(call -> assertThat(call)
+                        .failsWithin(PATIENCE)
+                        .withThrowableThat()
+                        .withMessageContaining("[REFUSED DATABASE_REFUSED]"));
+        grid.database().execute(SHARD, "ALTER TABLE kv.entries DROP CONSTRAINT good");
+        assertThat(kv.getAll(Set.of(key, neighbour))).isEqualTo(Map.of(key, "x"));
     }
 
     @Test
@@ -298,8 +333,7 @@ class CombiningWithFeaturesTest {
         awaitCombining(kv, key, "x");
         EntryProcessor<String, String, Integer> length =
                 entry -> entry.getValue().length();
-        // A processor follows other calls only after it has been the head of a run.
-        answers(queued(kv, key, () -> List.of(kv.submitToKey(key, length), rewrite(kv, key))));
+
         kv.set(key, "x".repeat(300_000));
         double before = grid.combinedWrites();
         String neighbour = Partitions.neighbourOf(member, key);
