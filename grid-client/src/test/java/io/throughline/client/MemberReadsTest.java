@@ -8,6 +8,9 @@ import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
 import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceAware;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.partition.PartitionService;
@@ -31,9 +34,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -237,6 +243,81 @@ class MemberReadsTest {
 
             assertThat(read.join()).containsEntry(key, cached("new"));
         }
+    }
+
+    /** The processor belongs to another map, so nothing enters the queue of the map that it writes. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_row_that_was_loaded_before_a_delete_does_not_enter_memory(boolean byProcessor) throws Exception {
+        String key = Partitions.newKey(client);
+        HazelcastInstance owner = ownerOf(key);
+        IMap<String, String> other = owner.getMap("near");
+        other.set(key, "v", 1, TimeUnit.HOURS);
+        CompletableFuture<Void> loaded = new CompletableFuture<>();
+        List<CompletionStage<?>> deletes = new ArrayList<>();
+        var queries = grid.meters().summary("throughline.load.keys", "shard", SHARD);
+        long before = queries.count();
+
+        var read = loadAfter(key, () -> {
+            Partitions.engine(owner)
+                    .getOperationService()
+                    .execute(new PartitionTask(Partitions.of(client, key), loaded::join));
+            deletes.add(
+                    byProcessor
+                            ? other.submitToKey(key, new DeleteInKv())
+                            : owner.getMap("kv").deleteAsync(key));
+        });
+        try {
+            await().until(() -> queries.count() > before);
+        } finally {
+            loaded.complete(null);
+        }
+        deletes.get(0).toCompletableFuture().join();
+
+        assertThat(read.join()).containsEntry(key, cached(null));
+        assertThat(grid.kv().get(key)).isNull();
+    }
+
+    private static final class DeleteInKv implements EntryProcessor<String, String, Boolean>, HazelcastInstanceAware {
+        private static final long serialVersionUID = 1;
+
+        private transient @Nullable HazelcastInstance member;
+
+        @Override
+        public void setHazelcastInstance(HazelcastInstance instance) {
+            member = instance;
+        }
+
+        @Override
+        public Boolean process(Map.Entry<String, String> entry) {
+            Objects.requireNonNull(member).getMap("kv").delete(entry.getKey());
+            return true;
+        }
+    }
+
+    @Test
+    void a_slow_load_of_the_stock_getAll_does_not_prolong_its_time_to_live() throws Exception {
+        String key = Partitions.newKey(client);
+        IMap<String, String> stock = client.getMap("kv");
+        stock.set(key, "v");
+        stock.evict(key);
+        try (Connection holder = database.connect(SHARD);
+                Statement lock = holder.createStatement()) {
+            lock.execute("BEGIN; LOCK TABLE kv.entries");
+            var read = Partitions.inBackground(() -> stock.getAll(Set.of(key)));
+            await().until(() -> database.sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+            long loading = System.currentTimeMillis();
+            // Hazelcast keeps whole seconds.
+            await().until(() -> System.currentTimeMillis() > loading + 1_100);
+            lock.execute("ROLLBACK");
+
+            assertThat(read.get()).containsEntry(key, "v");
+            EntryView<String, String> entry = stock.getEntryView(key);
+            assertThat(entry == null ? 0 : entry.getExpirationTime() - entry.getTtl())
+                    .isLessThanOrEqualTo(loading);
+        }
+        await("a prompt load stays in memory")
+                .until(() -> stock.getAll(Set.of(key)).containsKey(key) && stock.getEntryView(key) != null);
     }
 
     @Test

@@ -49,6 +49,7 @@ final class Corrections {
     /** Returns the first step of an operation whose turn has come. */
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
         GridRecordStore records = GridRecordStore.of(state);
+        records.turnBegins(state.getNow());
         Route corrected = records.route(routeOf(state), state);
         Route route = RowDecides.around(InterceptorRoute.after(corrected, state), state);
         // The route is chosen first, because that makes a refused commit release its lock.

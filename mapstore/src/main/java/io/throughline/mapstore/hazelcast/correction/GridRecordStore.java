@@ -93,6 +93,9 @@ public class GridRecordStore extends DefaultRecordStore {
     private Supplier<@Nullable RuntimeException> outage = () -> null;
     private Map<Data, Object> asIfInMemory = Map.of();
 
+    /** While the rows of a bulk load enter memory, their time to live begins no later than this. */
+    private long latestBeginning = Long.MAX_VALUE;
+
     public GridRecordStore(MapPartition place) {
         super(
                 place.map(),
@@ -122,13 +125,22 @@ public class GridRecordStore extends DefaultRecordStore {
         return queue().operations();
     }
 
-    /** Returns a number that changes whenever an operation enters the queue, or the member gains the partition. */
+    /** Returns a number that changes whenever an operation enters the queue, a nested call passes it, or the member gains the partition. */
     public int changeStamp() {
         return queue().changeStamp();
     }
 
     public void advanceChangeStamp() {
         queue().advanceChangeStamp();
+    }
+
+    /** A call from an entry processor runs without entering the queue, even if the processor belongs to another map. */
+    @Override
+    public void afterOperation() {
+        if (StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
+            advanceChangeStamp();
+        }
+        super.afterOperation();
     }
 
     OperationQueue newQueue(AtomicInteger gains) {
@@ -356,12 +368,29 @@ public class GridRecordStore extends DefaultRecordStore {
         return found;
     }
 
-    /** Hazelcast passes these rows through {@code interceptPut}, although they are its results. It does not for a single load. */
+    /**
+     * Hazelcast passes these rows through {@code interceptPut}, although they are its results. It also counts their time to live from
+     * after the load, so a late answer would outlast the member's lease (docs/internals/writers.md). It does neither for a single load.
+     */
     @Override
     public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
-        return hasInterceptors()
-                ? putEachLoaded(keysAndLoaded, caller)
-                : super.putAndGetLoadedEntries(keysAndLoaded, caller);
+        if (hasInterceptors()) {
+            return putEachLoaded(keysAndLoaded, caller);
+        }
+        latestBeginning = beforeLoad();
+        try {
+            return super.putAndGetLoadedEntries(keysAndLoaded, caller);
+        } finally {
+            latestBeginning = Long.MAX_VALUE;
+        }
+    }
+
+    void turnBegins(long now) {
+        queue().turnBegins(now);
+    }
+
+    private long beforeLoad() {
+        return queue().isEmpty() ? getNow() : queue().turnBegan();
     }
 
     /** Treats each of the rows like the result of a single load. */
@@ -373,7 +402,7 @@ public class GridRecordStore extends DefaultRecordStore {
             BiTuple<Object, Long> loaded = (BiTuple<Object, Long>) keysAndLoaded.get(index + 1);
             entries.put(key, loaded.element1);
             if (!shouldEvict() && getRecordOrNull(key, false) == null) {
-                onLoadRecord(key, loaded, false, caller, getNow());
+                onLoadRecord(key, loaded, false, caller, beforeLoad());
             }
         }
         return entries;
@@ -524,8 +553,9 @@ public class GridRecordStore extends DefaultRecordStore {
             EntryEventType type,
             boolean backup) {
         noteExpiry(ttl, maxIdle, backup);
+        long begins = Math.min(now, latestBeginning);
         return super.putMemory(
-                record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), now, type, backup);
+                record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), begins, type, backup);
     }
 
     @Override

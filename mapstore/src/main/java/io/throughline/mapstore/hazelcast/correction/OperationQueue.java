@@ -19,6 +19,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
     private final AtomicInteger gains;
     private int knownGains;
     private int changes;
+    private long turnBegan;
 
     /** How many operations at the head of the queue arrived before the member last gained the partition. */
     private int outdated;
@@ -55,6 +56,15 @@ final class OperationQueue extends AbstractSet<MapOperation> {
             throw new PartitionMigratingException("partition " + running.getPartitionId()
                     + " went to another member and came back during an operation on map '" + running.getName() + "'");
         }
+    }
+
+    void turnBegins(long now) {
+        turnBegan = now;
+    }
+
+    /** Returns when the running operation got its turn, which may have been in an earlier record store. */
+    long turnBegan() {
+        return turnBegan;
     }
 
     int changeStamp() {

@@ -58,7 +58,7 @@ final class MissesOperation extends GetAllOperation {
         sendResponse(state.getMapEntries());
     }
 
-    /** Each row takes the last steps of a get, whose time to live counts from before the load. A getAll's counts from after it. */
+    /** Each row takes the last steps of a get, which use the entry and make room for it. Those of a getAll do neither. */
     @SuppressWarnings("unchecked") // The list holds each key, followed by its value and time to live.
     private void keepRows(State state) {
         List<?> keysAndRows = state.loadedKeyAndOldValueWithTtlPairs();

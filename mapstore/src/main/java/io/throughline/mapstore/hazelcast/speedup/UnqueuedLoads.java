@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Loads the misses that one read message has for one shard and one partition thread, without an operation.
  *
  * <p><b>Invariant.</b> A row is used only if its partition's queue was empty before the load, and its {@linkplain GridRecordStore#changeStamp
- * stamp} is the same afterwards. Every write and eviction passes that queue, so the result is the same as if the load had waited in it.
+ * stamp} is the same afterwards. Every write and eviction changes the stamp, so the result is the same as if the load had waited in it.
  *
  * <p>Only the partition thread uses it, except for counting the loads that have ended.
  */

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -61,7 +62,14 @@ class StackedPutAllTest {
                 INSERT INTO kv.seen VALUES (NEW.key, NEW.value);
                 RETURN NULL;
             END $$;
-            CREATE TRIGGER see AFTER INSERT OR UPDATE ON kv.entries FOR EACH ROW EXECUTE FUNCTION kv.see()
+            CREATE TRIGGER see AFTER INSERT OR UPDATE ON kv.entries FOR EACH ROW EXECUTE FUNCTION kv.see();
+            CREATE TABLE kv.sent (key text);
+            CREATE FUNCTION kv.note() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
+            BEGIN
+                INSERT INTO kv.sent VALUES (NEW.key);
+                RETURN NEW;
+            END $$;
+            CREATE TRIGGER note BEFORE INSERT ON kv.entries FOR EACH ROW WHEN (NEW.key LIKE 'attempt%') EXECUTE FUNCTION kv.note()
             """;
 
     private EmbeddedGrid grid;
@@ -191,13 +199,24 @@ class StackedPutAllTest {
         assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys);
     }
 
-    /** Half of each part finds no room in the queue. */
+    /** Half of each part finds no room in the queue. A row ignores a repeated attempt, so only a trigger before the insert sees it. */
     @Test
     void attempts_that_leave_the_stack_are_neither_repeated_nor_freed_of_their_deadlines() {
-        List<String> keys = keysIn(16, "attempt", 32);
+        // A part that the lane is slow to begin gets a thread of its own, and then proves nothing.
+        await().atMost(LONG).until(() -> {
+            long before = stacks(SHARD);
+            putInTimeAndTooLate(keysIn(16, "attempt" + UUID.randomUUID(), 32));
+            return stacks(SHARD) >= before + 2;
+        });
+    }
+
+    private void putInTimeAndTooLate(List<String> keys) {
         long now = System.currentTimeMillis();
 
         kv.putAll(entries(keys, new AttemptEnvelope(new Attempt(now + 55_000, 1), "new")));
+        assertThat(grid.database().query(SHARD, "SELECT key FROM kv.sent"))
+                .filteredOn(keys::contains)
+                .containsExactlyInAnyOrderElementsOf(keys);
         assertThatThrownBy(() -> kv.putAll(entries(keys, new AttemptEnvelope(new Attempt(1, 2), "late"))))
                 .hasMessageContaining("ATTEMPT_OVERTAKEN");
 
