@@ -131,6 +131,14 @@ class SpeedUpsBenchmark {
             case "gathered-hits" ->
                 List.of(
                         new Row("get-all", new Workload(2, 100, map -> getAll(map, 100)), HOT_KEYS),
+                        new Row(
+                                "get-all-absent",
+                                new Workload(
+                                        2,
+                                        100,
+                                        map -> CompletableFuture.runAsync(() ->
+                                                map.getAll(entries(100, KEYS).keySet()))),
+                                0),
                         new Row("lone-get", new Workload(1, 1, map -> map.getAsync(key(HOT_KEYS))), HOT_KEYS));
             // MemberReadsBenchmark in grid-client has the resilient map.
             case "member-reads" -> List.of();
