@@ -5,9 +5,11 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Routes;
+import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.table.SharedTable;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -80,10 +82,16 @@ public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread)
     private static List<Integer> read(
             NodeConnections connections, ShardConfig shard, Duration patience, Set<String> names) throws SQLException {
         try (Connection primary = connections.primary(shard, ANSWER_SECONDS, patience)) {
-            primary.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            List<SharedTable> tables = connections.config().patterns().declarations().stream()
+                    .map(pattern -> new SharedTable(pattern.schema()))
+                    .toList();
             primary.setAutoCommit(false);
-            for (GridMapConfig pattern : connections.config().patterns().declarations()) {
-                names.addAll(new SharedTable(pattern.schema()).maps(primary));
+            try (Statement statement = primary.createStatement()) {
+                statement.execute(Share.oneSnapshotOf(
+                        String.join(", ", tables.stream().map(SharedTable::name).toList())));
+            }
+            for (SharedTable table : tables) {
+                names.addAll(table.maps(primary));
             }
             return Routes.read(primary, connections.config()).shardMap().partitionsOf(shard.name());
         }

@@ -19,17 +19,19 @@ import org.jspecify.annotations.Nullable;
  * through a share. The shares of one version have each partition once, and each confirms its partitions in the snapshot of its rows. So
  * together they have each row once, whatever moves meanwhile. Immutable.
  *
- * @param movable false for a user's table, which never leaves its shard
+ * @param movingTable the table's name in SQL, or null for a user's table, which never leaves its shard
  */
-public record Share(Placement placement, String shard, Set<Integer> partitions, boolean movable) {
+public record Share(
+        Placement placement,
+        String shard,
+        Set<Integer> partitions,
+        @Nullable String movingTable) {
 
     /** Reads rows, and leaves out those of partitions that the share does not {@linkplain #includes include}. */
     @FunctionalInterface
     public interface Query<T> {
         T on(Connection connection) throws SQLException;
     }
-
-    private static final String ONE_SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; ";
 
     /** Unlike to_regclass, this obeys the snapshot. */
     private static final String HAS_ROUTES =
@@ -57,7 +59,10 @@ public record Share(Placement placement, String shard, Set<Integer> partitions, 
         }
         return byShard.entrySet().stream()
                 .map(shard -> new Share(
-                        placement, shard.getKey(), Collections.unmodifiableSet(shard.getValue()), only == null))
+                        placement,
+                        shard.getKey(),
+                        Collections.unmodifiableSet(shard.getValue()),
+                        only == null ? map.table() : null))
                 .toList();
     }
 
@@ -66,9 +71,13 @@ public record Share(Placement placement, String shard, Set<Integer> partitions, 
         return failure instanceof SQLException refusal && RoutesTable.NOT_SERVED.equals(refusal.getSQLState());
     }
 
+    public boolean movable() {
+        return movingTable != null;
+    }
+
     /** Tells whether the shard may have rows that belong to another share. */
     public boolean needsFilter() {
-        return movable && placement.isEnabled();
+        return movable() && placement.isEnabled();
     }
 
     public boolean includes(int partition) {
@@ -77,7 +86,7 @@ public record Share(Placement placement, String shard, Set<Integer> partitions, 
 
     /** Tells whether these partitions must be divided anew under a later version. */
     public boolean isOutdatedBy(Placement later) {
-        return movable
+        return movable()
                 && (later.isEnabled() != placement.isEnabled()
                         || !later.has(shard)
                         || lastChange(later) != lastChange(placement));
@@ -101,7 +110,7 @@ public record Share(Placement placement, String shard, Set<Integer> partitions, 
             }
             result = query.on(connection);
             // A grid with fixed shards pays no round trip for its check. Routes that are absent now were absent before.
-            if (movable
+            if (movable()
                     && !placement.isEnabled()
                     && ask(connection, "COMMIT; SELECT num_nonnulls(to_regclass('throughline.routes'))") > 0) {
                 throw otherRoutes();
@@ -123,13 +132,14 @@ public record Share(Placement placement, String shard, Set<Integer> partitions, 
     public void begin(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
         // Shards get version 1 one after the other, and nothing moves before all have it.
-        if (!movable || (placement.version() <= 1 && ask(connection, ONE_SNAPSHOT + HAS_ROUTES) == 0)) {
+        if (movingTable == null
+                || (placement.version() <= 1 && ask(connection, oneSnapshotOf(movingTable) + HAS_ROUTES) == 0)) {
             return;
         }
         if (!placement.isEnabled()
                 || ask(
                                 connection,
-                                ONE_SNAPSHOT + LAST_CHANGE,
+                                oneSnapshotOf(movingTable) + LAST_CHANGE,
                                 shard,
                                 connection.createArrayOf("int4", partitions.toArray(Integer[]::new)))
                         != lastChange(placement)) {
@@ -137,14 +147,21 @@ public record Share(Placement placement, String shard, Set<Integer> partitions, 
         }
     }
 
-    /** Returns the number that the second of two statements selects, or -1. */
+    /** Returns the statements that give a transaction one snapshot. A table that ALTER TABLE rewrote after the snapshot would look empty. */
+    public static String oneSnapshotOf(String tables) {
+        return "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; LOCK " + tables + " IN ACCESS SHARE MODE; ";
+    }
+
+    /** Returns the number that the last of the statements selects, or -1. */
     private static long ask(Connection connection, String statements, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(statements)) {
             for (int index = 0; index < parameters.length; index++) {
                 statement.setObject(index + 1, parameters[index]);
             }
-            statement.execute();
-            statement.getMoreResults();
+            boolean hasRows = statement.execute();
+            while (!hasRows) {
+                hasRows = statement.getMoreResults();
+            }
             try (ResultSet row = statement.getResultSet()) {
                 return row.next() ? row.getLong(1) : -1;
             }

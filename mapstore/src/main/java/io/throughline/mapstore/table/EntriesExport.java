@@ -78,7 +78,8 @@ record EntriesExport(EntriesLayout layout) implements Table.Export {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
             // One statement exports the whole range. The socket's timeout still notices a silent server.
-            statement.execute("SET LOCAL statement_timeout = 0");
+            // COPY takes its snapshot before its lock, so it would find no rows after waiting for a table's rewrite.
+            statement.execute(layout.fill("SET LOCAL statement_timeout = 0; SELECT FROM {table} LIMIT 0"));
         }
         String sql = layout.fill(COPY)
                 + (layout.map() == null ? "" : " AND map = '" + postgres.escapeLiteral(layout.map()) + "'")
