@@ -41,9 +41,8 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
     private static final String HOLD =
             "SELECT count(throughline.hold_partition(partition)) FROM unnest(?) AS partition";
 
-    private static final String INCOMPLETE =
-            "SELECT ctid::text<<, map>> FROM {table} WHERE max_idle_ms IS NULL AND partition = ANY (?) LIMIT "
-                    + ROWS_EACH_STEP;
+    private static final String INCOMPLETE = "SELECT ctid::text, (SELECT " + ServedRows.SHARDS_ARE_FIXED
+            + ")<<, map>> FROM {table} WHERE max_idle_ms IS NULL AND partition = ANY (?) LIMIT " + ROWS_EACH_STEP;
 
     /**
      * An end that SQL has set becomes the time to live. Nobody knows when the row was last read, so its idle time begins now.
@@ -95,13 +94,10 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
     @Override
     public boolean complete(Connection connection, Collection<Integer> partitions, Function<String, Lifetime> ofMap)
             throws SQLException {
-        Map<String, List<String>> incomplete = incomplete(connection, partitions);
-        if (incomplete.isEmpty()) {
-            return false;
-        }
-        String served = ServedRows.condition(connection);
+        Incomplete incomplete = incomplete(connection, partitions);
+        String served = incomplete.shardsAreFixed() ? ServedRows.SHARDS_ARE_FIXED : ServedRows.BY_ROUTES;
         int completed = 0;
-        for (Map.Entry<String, List<String>> map : incomplete.entrySet()) {
+        for (Map.Entry<String, List<String>> map : incomplete.places().entrySet()) {
             Lifetime lifetime = ofMap.apply(map.getKey());
             Sql sql = Sql.of(
                             NO_WAITING,
@@ -120,19 +116,22 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
         return completed > ROWS_EACH_STEP / 2;
     }
 
-    /** Returns the physical places of rows, by their maps. */
-    private Map<String, List<String>> incomplete(Connection connection, Collection<Integer> partitions)
-            throws SQLException {
+    /** @param places the physical places of rows, by their maps */
+    private record Incomplete(Map<String, List<String>> places, boolean shardsAreFixed) {}
+
+    private Incomplete incomplete(Connection connection, Collection<Integer> partitions) throws SQLException {
         Sql sql = Sql.of(NO_WAITING, layout.fill(INCOMPLETE)).withArray("int4", partitions.toArray(Integer[]::new));
         Map<String, List<String>> places = new HashMap<>();
+        boolean fixed = false;
         try (PreparedStatement statement = sql.prepare(connection);
                 ResultSet rows = run(statement).getResultSet()) {
             while (rows.next()) {
-                places.computeIfAbsent(layout.map() == null ? declaredMap : rows.getString(2), map -> new ArrayList<>())
+                places.computeIfAbsent(layout.map() == null ? declaredMap : rows.getString(3), map -> new ArrayList<>())
                         .add(rows.getString(1));
+                fixed = rows.getBoolean(2);
             }
         }
-        return places;
+        return new Incomplete(places, fixed);
     }
 
     /** Runs a round trip, and skips the result of {@link #NO_WAITING}. */

@@ -76,16 +76,28 @@ record EntriesPages(EntriesLayout layout) implements Table.Pages, Table.Tombston
 
     @Override
     public int purge(Connection connection, long first, long end, Duration retention) throws SQLException {
-        Sql sql = between(first, end, """
+        long purged = deletion(first, end, retention, ServedRows.SHARDS_ARE_FIXED)
+                .between(
+                        "WITH purged AS (",
+                        " RETURNING 1) SELECT CASE WHEN " + ServedRows.SHARDS_ARE_FIXED
+                                + " THEN count(*) ELSE -1 END FROM purged")
+                .number(connection);
+        if (purged >= 0) {
+            return (int) purged;
+        }
+        try (PreparedStatement statement =
+                deletion(first, end, retention, ServedRows.BY_ROUTES).prepare(connection)) {
+            return statement.executeUpdate();
+        }
+    }
+
+    private Sql deletion(long first, long end, Duration retention, String served) {
+        return between(first, end, """
                 DELETE FROM {table} WHERE ctid = ANY (ARRAY(
                     SELECT ctid FROM {table}
                     WHERE ctid >= ?::tid AND ctid < ?::tid
                         AND value IS NULL AND written_at < clock_timestamp() - ? * interval '1 millisecond' AND %s
-                    FOR UPDATE SKIP LOCKED))""".formatted(ServedRows.condition(connection)))
-                .with(retention.toMillis());
-        try (PreparedStatement statement = sql.prepare(connection)) {
-            return statement.executeUpdate();
-        }
+                    FOR UPDATE SKIP LOCKED))""".formatted(served)).with(retention.toMillis());
     }
 
     private Sql between(long first, long end, String text) {

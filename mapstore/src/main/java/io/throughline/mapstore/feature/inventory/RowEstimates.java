@@ -24,10 +24,10 @@ final class RowEstimates {
     private static final String TOTAL = """
             SELECT sum(CASE WHEN pg_stat_get_analyze_count(oid) + pg_stat_get_autoanalyze_count(oid) > 0
                             THEN pg_stat_get_live_tuples(oid)
-                            ELSE greatest(pg_stat_get_live_tuples(oid), reltuples::bigint) END)::bigint
+                            ELSE greatest(pg_stat_get_live_tuples(oid), reltuples::bigint) END)::bigint, %s
             FROM pg_class
             WHERE relkind IN ('r', 'm')
-              AND oid IN (SELECT to_regclass(?) UNION SELECT relid FROM pg_partition_tree(to_regclass(?)))""";
+              AND oid IN (SELECT to_regclass(?) UNION SELECT relid FROM pg_partition_tree(to_regclass(?)))""".formatted(ServedRows.SHARDS_ARE_FIXED);
 
     /**
      * Jumps through the primary key from each map to the next, and reads each map's first rows: the more maps, the fewer rows. The range
@@ -77,17 +77,19 @@ final class RowEstimates {
     /** Returns the rows by the maps' names. A view or a table that has been dropped gives nothing. */
     static Map<String, Long> of(GridMapConfig table, Connection connection) throws SQLException {
         Long total;
+        boolean fixed;
         try (PreparedStatement statement =
                         Sql.of(TOTAL).with(table.table()).with(table.table()).prepare(connection);
                 ResultSet row = ask(statement)) {
             row.next();
             total = row.getObject(1, Long.class);
+            fixed = table.hasUserTable() || row.getBoolean(2);
         }
         if (total == null) {
             return Map.of();
         }
-        String served = table.hasUserTable() ? ServedRows.ALL : ServedRows.condition(connection);
-        double part = served.equals(ServedRows.ALL) ? 1 : servedPart(table, served, connection);
+        String served = fixed ? ServedRows.ALL : ServedRows.BY_ROUTES;
+        double part = fixed ? 1 : servedPart(table, served, connection);
         return table.sharesTable()
                 ? divide(total, part, samples(table, served, connection))
                 : Map.of(table.name(), Math.round(part * total));

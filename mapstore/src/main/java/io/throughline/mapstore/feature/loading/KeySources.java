@@ -28,13 +28,23 @@ record KeySources(List<ShardPool> pools, LiveRoutes routes, Consumer<String> fol
         return share.isOutdatedBy(routes.placement());
     }
 
+    /** On fixed shards this checks nothing, so the caller must {@link #confirm} the share after its last query. */
     <T> T read(Share share, Share.Query<T> query) throws SQLException {
+        return on(share, share.needsFilter() ? connection -> share.read(connection, query) : query);
+    }
+
+    /** Fails if the share is from before {@code shards enable}, and its shard has routes now. Otherwise it returns true. */
+    boolean confirm(Share share) throws SQLException {
+        return !share.movable() || share.needsFilter() || on(share, connection -> share.read(connection, same -> true));
+    }
+
+    private <T> T on(Share share, Share.Query<T> query) throws SQLException {
         ShardPool pool = pools.stream()
                 .filter(open -> open.shard().equals(share.shard()))
                 .findAny()
                 .orElseThrow(() -> new SQLException(share.shard() + " has been removed"));
         try (ShardConnection connection = pool.connect()) {
-            return share.read(connection.jdbc(), query);
+            return query.on(connection.jdbc());
         } catch (SQLException failure) {
             if (Share.hasMoved(failure)) {
                 follower.accept(share.shard());

@@ -137,6 +137,7 @@ final class ShardLoad implements Runnable {
             page = end();
             tell();
         }
+        insist(() -> sources.confirm(share));
         log.info("{} of {}: {} entries loaded{}", map(), shard(), entries, remark.isEmpty() ? "" : "; " + remark);
     }
 
