@@ -1,6 +1,7 @@
 package io.throughline.cli.movein;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.ExitCode;
@@ -12,16 +13,23 @@ import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.terminal.ProgressLine;
+import io.throughline.cli.transfer.ExportJob;
+import io.throughline.cli.transfer.FileFormat;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.HeldLock;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
+import io.throughline.mapstore.move.Claim;
+import io.throughline.mapstore.move.MoveOptions;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.table.Table;
 import io.throughline.member.config.HazelcastYaml;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -35,19 +43,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that read rows, in each state of a move. Their throughline.yaml lacks a shard. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class ReadersAcrossMovesTest {
 
@@ -58,6 +73,11 @@ class ReadersAcrossMovesTest {
             .filter(key -> KeyPartition.of(key, 8) == 0)
             .findFirst()
             .orElseThrow();
+
+    private static final String CHECKPOINT = """
+            {"map":"kv","format":"NDJSON","bytes":0,"entries":0,"ranges":[
+              {"shard":"shard-1","partitions":%s,"last":"k149"},
+              {"shard":"shard-2","partitions":%s,"last":"k149"}]}""";
 
     private GridDatabase database;
     private EmbeddedGrid grid;
@@ -166,22 +186,101 @@ class ReadersAcrossMovesTest {
         ShardMap before = StepwiseMove.placementOn(database, receiver).shardMap();
         Path file = Files.createFile(folder.resolve("resumed.ndjson"));
         Path checkpoint = folder.resolve("resumed.ndjson.checkpoint");
-        String progress = """
-                {"map":"kv","format":"NDJSON","bytes":0,"entries":0,"ranges":[
-                 {"shard":"shard-1","partitions":%s,"last":"k149"}, {"shard":"shard-2","partitions":%s,"last":"k149"}]}""";
+
         StepwiseMove move = nextMove().decide();
 
         Files.writeString(
-                checkpoint, progress.formatted(before.partitionsOf("shard-1"), before.partitionsOf("shard-2")));
+                checkpoint, CHECKPOINT.formatted(before.partitionsOf("shard-1"), before.partitionsOf("shard-2")));
         run("export", "kv", file.toString()).expect(ExitCode.DONE);
         assertThat(Files.readAllLines(file)).containsExactlyInAnyOrderElementsOf(lines(KEYS.subList(50, 200)));
 
-        Files.writeString(checkpoint, progress.formatted(null, null));
+        Files.writeString(checkpoint, CHECKPOINT.formatted(null, null));
         assertThat(run("export", "kv", file.toString())
                         .expect(ExitCode.BAD_INPUT)
                         .err())
                 .contains("an earlier release", "--restart");
         move.cleanUp();
+    }
+
+    private ExportJob export(String map, Path file, Consumer<String> say) {
+        return new ExportJob(
+                file,
+                config,
+                config.map(map).orElseThrow(),
+                new ExportJob.Options(FileFormat.NDJSON, 1, false),
+                say,
+                ProgressLine.onStandardError());
+    }
+
+    /** The values are so large that the servers cannot send them all before the move. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_running_export_has_each_entry_once_after_a_switch_and_its_clean_up(boolean losesConnections) {
+        grid.member(0).getMap("app-large").putAll(KEYS.stream().collect(Collectors.toMap(key -> key, key -> "v")));
+        everywhere("UPDATE app.entries SET value = repeat('v', 100000) WHERE map = 'app-large'");
+        AtomicBoolean moved = new AtomicBoolean();
+        List<String> exported = new ArrayList<>();
+        OutputStream out = new ByteArrayOutputStream() {
+            @Override
+            public void write(byte[] block) {
+                new String(block, StandardCharsets.UTF_8)
+                        .replaceAll("v+", "v")
+                        .lines()
+                        .forEach(exported::add);
+                if (exported.size() > 10 && !moved.get()) {
+                    moveOnce(moved);
+                    if (losesConnections) {
+                        everywhere(
+                                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND query LIKE 'COPY%'");
+                    }
+                }
+            }
+        };
+        try {
+            export("app-large", folder.resolve("unused"), said -> {}).toStream(out);
+        } finally {
+            everywhere("DELETE FROM app.entries WHERE map = 'app-large'");
+        }
+
+        assertThat(exported).containsExactlyInAnyOrderElementsOf(lines(KEYS));
+    }
+
+    private void everywhere(String sql) {
+        config.shardNames().forEach(shard -> database.execute(shard, sql));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void an_export_resumes_while_and_after_its_shard_is_drained_and_removed() throws Exception {
+        ShardMap before = StepwiseMove.placementOn(database, receiver).shardMap();
+        String progress = CHECKPOINT.formatted(before.partitionsOf("shard-1"), before.partitionsOf("shard-2"));
+        Path file = Files.createFile(folder.resolve("drained.ndjson"));
+        Path checkpoint = Files.writeString(folder.resolve("drained.ndjson.checkpoint"), progress);
+
+        // The export says that it goes on when it has read the routes.
+        export("kv", file, said -> assertThatCode(this::removeSecondShard).doesNotThrowAnyException())
+                .toFile();
+        assertThat(Files.readAllLines(file)).containsExactlyInAnyOrderElementsOf(lines(KEYS.subList(50, 200)));
+        assertThat(StepwiseMove.placementOn(database, "shard-1").removed()).containsExactly("shard-2");
+
+        Files.writeString(checkpoint, progress);
+        run("export", "kv", file.toString()).expect(ExitCode.DONE);
+        assertThat(Files.readAllLines(file)).containsExactlyInAnyOrderElementsOf(lines(KEYS.subList(50, 200)));
+    }
+
+    private void removeSecondShard() throws SQLException, IOException {
+        StepwiseMove.ofAll(database, "shard-2", "shard-1").decide().publish().cleanUp();
+        try (Claim claim = Claim.take(config, SchemaMigration.ownerOf(config, null), MoveOptions.DEFAULT)) {
+            claim.remove("shard-2");
+        }
+    }
+
+    @Test
+    void a_list_that_waits_for_a_rewrite_of_its_table_finds_the_maps() throws Exception {
+        assertThat(HeldLock.behindRewrite(database, receiver, "app.entries", () -> run("export", "--list"))
+                        .expect(ExitCode.DONE)
+                        .out())
+                .contains("app-small");
     }
 
     @Test

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
+import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -46,7 +48,8 @@ class KeptMoveTest {
                 database,
                 1,
                 yaml -> "partitions: 23\n" + yaml
-                        + "  words: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}\n");
+                        + "  words: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}\n"
+                        + "  plain: {value-format: text, outside-writes: seen-at-once, semantics: plain}\n");
         member = Throughline.of(grid.member(0)).orElseThrow();
         words = grid.member(0).getMap("words");
         words.set("first", "old");
@@ -107,6 +110,26 @@ class KeptMoveTest {
             receiver.rollback();
         }
         move(key, "shard-2", "shard-1");
+    }
+
+    @Test
+    void a_query_cache_learns_of_a_change_that_neither_feed_has_read() throws Exception {
+        IMap<String, String> plain = grid.member(0).getMap("plain");
+        String key = keptOn("shard-1");
+        plain.set(key, "old");
+        QueryCache<String, String> cache = plain.getQueryCache("all", Predicates.alwaysTrue(), true);
+        try (Connection receiver = holdPolls("shard-2")) {
+            move(key, "shard-1", "shard-2");
+            database.execute("shard-2", ChangeNotes.OF_MEMBER + "; UPDATE plain.entries SET value = 'new'");
+            receiver.rollback();
+        }
+        try {
+            await().atMost(PATIENCE).until(() -> "new".equals(cache.get(key)));
+            database.execute("shard-2", "DELETE FROM plain.entries");
+            await().atMost(PATIENCE).until(cache::isEmpty);
+        } finally {
+            move(key, "shard-2", "shard-1");
+        }
     }
 
     private String keptOn(String shard) {

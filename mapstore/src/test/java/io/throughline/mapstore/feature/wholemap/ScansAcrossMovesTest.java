@@ -7,20 +7,29 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.listener.EntryExpiredListener;
 import com.hazelcast.map.listener.EntryLoadedListener;
 import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.HeldLock;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.MemberMaps;
 import io.throughline.mapstore.internal.InventorySource;
+import io.throughline.mapstore.internal.MoveState;
+import io.throughline.mapstore.move.Move;
+import io.throughline.mapstore.move.MoveListener;
+import io.throughline.mapstore.move.MoveOptions;
+import io.throughline.mapstore.move.Mover;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.routing.Share;
+import io.throughline.mapstore.row.EntryEnd;
+import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.schema.RoutesSetup;
@@ -37,13 +46,19 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -68,12 +83,15 @@ class ScansAcrossMovesTest {
 
     private static final String MAPS = """
               "app-*": {value-format: text, semantics: plain, schema: app}
+              replicated: {value-format: text, read-from: standby}
             whole-map-calls: stored
             partitions: 8
             read: {timeout: 2m}
             """;
     private static final List<Integer> MOVED = List.of(0, 4);
     private static final String OF_MOVED = " WHERE partition IN (0, 4)";
+    private static final String SCANS =
+            " FROM pg_stat_activity WHERE datname = current_database() AND xact_start IS NOT NULL AND query LIKE 'SELECT key, partition,%'";
 
     /** Java and PostgreSQL order the last two of these beginnings differently. */
     private static final Map<String, String> ENTRIES = IntStream.range(0, 150)
@@ -86,6 +104,7 @@ class ScansAcrossMovesTest {
     private HazelcastInstance client;
     private GridConfig config;
     private Placement fixed;
+    private List<String> listedDuringEnable;
     private String source = "shard-2";
     private String receiver = "shard-1";
 
@@ -107,7 +126,15 @@ class ScansAcrossMovesTest {
         assertThat(refuses(fixed.enabled()))
                 .as("a shard that enable has not reached")
                 .isFalse();
-        StepwiseMove.enable(database, config);
+        grid.member(0).getMap("app-early").set("key", "v");
+        try (Connection early = database.connect("shard-1");
+                Statement statement = early.createStatement()) {
+            statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+            StepwiseMove.enable(database, config);
+            // A session looks for changes of the catalog when it takes a lock.
+            statement.execute("LOCK app.entries IN ACCESS SHARE MODE");
+            listedDuringEnable = new SharedTable("app").maps(early);
+        }
 
         Placement grown = fixed.enabled().with(both.shards().get(1));
         try (Connection owner = database.connect("shard-2");
@@ -115,6 +142,7 @@ class ScansAcrossMovesTest {
             owner.setAutoCommit(false);
             statement.execute("SET ROLE throughline_owner");
             RoutesSetup.install(owner, both, "shard-2", grown);
+            RoutesSetup.markComplete(owner);
             owner.commit();
         }
         decide(grown);
@@ -254,6 +282,176 @@ class ScansAcrossMovesTest {
     }
 
     @Test
+    void a_snapshot_from_before_the_enable_still_shows_its_maps() {
+        assertThat(listedDuringEnable).containsExactly("app-early");
+    }
+
+    @Test
+    void a_scan_that_waits_for_a_rewrite_of_its_table_finds_the_rows() throws Exception {
+        assertThat(HeldLock.behindRewrite(database, "shard-1", "kv.entries", grid.kv()::size))
+                .isEqualTo(ENTRIES.size());
+    }
+
+    /** This is how a user's table is exported, whose share takes no lock. */
+    @Test
+    void an_export_that_waits_for_a_rewrite_of_its_table_finds_the_rows() throws Exception {
+        List<String> keys = new ArrayList<>();
+        HeldLock.behindRewrite(database, "shard-1", "kv.entries", () -> {
+            try (Connection connection = database.connect("shard-1")) {
+                Table.of(config.map("kv").orElseThrow())
+                        .export()
+                        .read(connection, new Table.Range(null, null), new Table.Export.EntryConsumer() {
+                            @Override
+                            public void entry(Key key, Object value, EntryEnd end) {
+                                keys.add(key.text());
+                            }
+
+                            @Override
+                            public void damaged(Key key, String fault) {
+                                throw new AssertionError(fault);
+                            }
+                        });
+                return keys;
+            }
+        });
+        assertThat(keys).hasSameElementsAs(database.query("shard-1", "SELECT key FROM kv.entries"));
+    }
+
+    private IMap<String, String> filled(String name) {
+        IMap<String, String> map = client.getMap(name);
+        map.putAll(ENTRIES);
+        return map;
+    }
+
+    /** Decides a move, and begins a call while no shard serves its partitions. */
+    private <T> T beforePublication(StepwiseMove move, Callable<T> call) throws Exception {
+        try (HeldLock writers = new HeldLock(database, receiver, "throughline.writer", "ROW SHARE")) {
+            move.decide();
+            return writers.releaseDuring(call);
+        }
+    }
+
+    private long entriesOfMapsLike(String pattern) {
+        return database.sum("SELECT count(value) FROM app.entries WHERE map LIKE '" + pattern + "'");
+    }
+
+    /** Only the real mover notes changes. */
+    @Test
+    void what_is_cleared_or_destroyed_in_any_phase_of_a_move_stays_away() throws SQLException {
+        Map<MoveState.Phase, List<Runnable>> due = new EnumMap<>(MoveState.Phase.class);
+        for (MoveState.Phase phase : MoveState.Phase.values()) {
+            due.put(
+                    phase,
+                    List.of(
+                            filled("app-gone-cleared-" + phase)::clear,
+                            filled("app-gone-destroyed-" + phase)::destroy));
+        }
+        Mover mover = new Mover(
+                config, SchemaMigration.ownerOf(config, null), MoveOptions.DEFAULT.withListener(new MoveListener() {
+                    @Override
+                    public void progress(Move move, MoveState.Phase phase, long rowsDone) {
+                        Optional.ofNullable(due.remove(phase)).ifPresent(calls -> calls.forEach(Runnable::run));
+                    }
+                }));
+        nextMove();
+
+        mover.run(mover.planMove(MOVED, receiver));
+
+        assertThat(entriesOfMapsLike("app-gone-%")).isZero();
+    }
+
+    @Test
+    void destroy_waits_for_partitions_that_no_shard_serves_yet() throws Exception {
+        IMap<String, String> map = filled("app-destroyed");
+        new MemberMaps(MemberInternals.of(grid.member(0))).dropCopies(map.getName());
+        StepwiseMove move = nextMove();
+
+        beforePublication(move, Executors.callable(map::destroy));
+        move.publish().cleanUp();
+
+        assertThat(entriesOfMapsLike("app-destroyed")).isZero();
+    }
+
+    @Test
+    void query_caches_from_every_state_are_whole_and_follow_later_writes() throws Exception {
+        IMap<String, String> map = filled("app-cached");
+        List<QueryCache<String, String>> caches = new ArrayList<>();
+        Callable<Boolean> open =
+                () -> caches.add(map.getQueryCache("cache-" + caches.size(), Predicates.alwaysTrue(), true));
+        Map<String, String> expected = new HashMap<>(ENTRIES);
+        Consumer<Integer> delete = number -> {
+            map.delete(movingKeys().get(number));
+            expected.remove(movingKeys().get(number));
+        };
+
+        StepwiseMove move = nextMove().copy();
+        delete.accept(0);
+        open.call();
+        beforePublication(move, open);
+        delete.accept(1);
+        open.call();
+        move.cleanUp();
+        open.call();
+        delete.accept(2);
+
+        soon().untilAsserted(() -> assertThat(caches)
+                .allSatisfy(cache -> assertThat(cache.keySet()).isEqualTo(expected.keySet())));
+        caches.forEach(QueryCache::destroy);
+    }
+
+    @Test
+    void standbys_show_no_copies_and_do_not_answer_from_before_a_switch() throws Exception {
+        filled("replicated");
+        IMap<String, String> map = grid.member(0).getMap("replicated");
+        returnToFirstShard();
+        StepwiseMove move = nextMove().decide().publish();
+        assertWholeOnStandby(map, "shard-1", ENTRIES.size());
+        assertWholeOnStandby(map, "shard-2", ENTRIES.size());
+        move.cleanUp();
+
+        move = nextMove().copy();
+        assertWholeOnStandby(map, "shard-1", ENTRIES.size());
+        try {
+            askStandbys("SELECT pg_wal_replay_pause()", source, receiver);
+            soon().until(() -> askStandbys(
+                            "SELECT 1 WHERE pg_get_wal_replay_pause_state() <> 'paused'", source, receiver)
+                    .isEmpty());
+            move.decide().publish();
+            // A write through the member would tell it the new routes.
+            database.execute(receiver, "DELETE FROM replicated.entries" + OF_MOVED);
+            assertThat(map.size()).isEqualTo(ENTRIES.size() - movingKeys().size());
+        } finally {
+            askStandbys("SELECT pg_wal_replay_resume()", source, receiver);
+            move.cleanUp();
+        }
+        assertWholeOnStandby(map, "shard-1", ENTRIES.size() - movingKeys().size());
+    }
+
+    /** Repeats a query until a standby of this shard has answered it. Every answer must be right. */
+    private void assertWholeOnStandby(IMap<String, String> map, String shard, int entries) {
+        AtomicBoolean onStandby = new AtomicBoolean();
+        soon().until(() -> {
+            Set<Thread> scans = ConcurrentHashMap.newKeySet();
+            assertThat(map.values(entry -> {
+                        if (scans.add(Thread.currentThread())
+                                && !askStandbys("SELECT pid" + SCANS, shard).isEmpty()) {
+                            onStandby.set(true);
+                        }
+                        return true;
+                    }))
+                    .hasSize(entries);
+            return onStandby.get();
+        });
+    }
+
+    private List<String> askStandbys(String sql, String... shards) {
+        return Stream.of(shards)
+                .flatMap(shard -> database.shards().shard(shard).standbys().stream())
+                .flatMap(node -> database.query(node, sql).stream())
+                .toList();
+    }
+
+    @Test
     void loadAll_finds_the_rows_that_have_just_moved() throws Exception {
         Set<String> loaded = ConcurrentHashMap.newKeySet();
         grid.kv().evictAll();
@@ -280,6 +478,16 @@ class ScansAcrossMovesTest {
         assertThat(database.query(source, "SELECT key FROM app.entries WHERE map = 'app-left' AND max_idle_ms IS NULL"))
                 .hasSize(2);
         move.cleanUp();
+        database.execute(
+                receiver,
+                "INSERT INTO app.entries (map, key, partition, written_at) VALUES ('app-left', 'tombstone', 0, '2000-01-01')");
+        try (Connection connection = database.connect(receiver)) {
+            soon().pollInSameThread().until(() -> {
+                table.tombstones().purge(connection, 0, 1_000, Duration.ofHours(1));
+                return database.query(receiver, "SELECT key FROM app.entries WHERE map = 'app-left'")
+                        .isEmpty();
+            });
+        }
     }
 
     @Test
