@@ -138,5 +138,12 @@
         <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <!-- RollingUpgradeTest takes as long as the rest of this tier. In this order it starts first, and the rest runs beside it. -->
+    <profile>
+      <id>faults</id>
+      <properties>
+        <surefire.runOrder>alphabetical</surefire.runOrder>
+      </properties>
+    </profile>
   </profiles>
 </project>

@@ -6,6 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from grid_under_test import GridUnderTest
 
 PROGRAM = Path(__file__).with_name("customers.py")
@@ -21,6 +22,7 @@ def customers(grid: GridUnderTest, *arguments: object) -> str:
     return run(sys.executable, PROGRAM, "--member", grid.members[0], *arguments)
 
 
+@pytest.mark.soak
 def test_dicts_survive_a_restart_of_every_member_and_every_server() -> None:
     directory, id = Path(os.environ["GRID_DIR"]), random.randrange(2**31)
     before = GridUnderTest.of(directory)

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestFactory;
 /** Sends the same random calls to a grid and to stock members without a store. See docs/internals/conformance.md. */
 class DifferentialTest {
 
-    private static final int SCENARIOS_IN_CI = 75;
+    /** These seeds reach every table of {@link Setup}. */
+    private static final int SCENARIOS_IN_CI = 45;
 
     @TestFactory
     @Tag("slow")

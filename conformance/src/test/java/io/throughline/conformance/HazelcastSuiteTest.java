@@ -64,10 +64,8 @@ class HazelcastSuiteTest {
                 new HazelcastTests(ClientMapNullTest.class),
                 new HazelcastTests(MapPreconditionsTest.class),
                 new HazelcastTests(ClientMapEvictAllTest.class),
-                new HazelcastTests(ClientMapRemoveAllTest.class),
                 new HazelcastTests(ClientEntryProcessorTest.class),
                 new HazelcastTests(SimpleClientMapInterceptorTest.class),
-                new HazelcastTests(ClientPagingPredicateTest.class),
                 new HazelcastTests(ClientPartitionPredicateTest.class),
                 new HazelcastTests(ClientMapIteratorTest.class, /* prefetch values */ true),
                 new HazelcastTests(ClientMapPartitionIteratorTest.class, /* prefetch values */ true),
@@ -80,9 +78,15 @@ class HazelcastSuiteTest {
                 new HazelcastTests(ClientComputeConditionallyTests.class));
     }
 
+    static List<HazelcastTests> longClasses() throws InitializationError {
+        return List.of(
+                new HazelcastTests(ClientMapRemoveAllTest.class), new HazelcastTests(ClientPagingPredicateTest.class));
+    }
+
     private static Map<String, Executable> allTests() throws InitializationError {
         Map<String, Executable> all = new TreeMap<>();
         classes().forEach(tests -> all.putAll(tests.byName()));
+        longClasses().forEach(tests -> all.putAll(tests.byName()));
         return all;
     }
 
@@ -94,6 +98,13 @@ class HazelcastSuiteTest {
         List.of(LEFT_OUT, WAITING).forEach(chosen.keySet()::removeAll);
 
         compare(tests.toString(), chosen, 1, clusters);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("longClasses")
+    @Tag("soak")
+    void the_same_holds_for_the_long_classes(HazelcastTests tests, Clusters clusters) {
+        the_grid_passes_what_stock_members_pass_except_for_the_known_differences(tests, clusters);
     }
 
     @Test

@@ -96,6 +96,7 @@ class BroughtBackTest {
     }
 
     @Test
+    @Tag("soak")
     void a_member_that_others_have_fenced_is_started_again() throws SQLException {
         JsonNode before = member(0);
 

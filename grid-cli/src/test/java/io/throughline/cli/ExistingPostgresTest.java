@@ -263,7 +263,11 @@ class ExistingPostgresTest {
 
     @Test
     @Order(8)
+    @Tag("soak")
     void the_folder_refuses_what_contradicts_it_and_a_plain_up_starts_the_same_grid() throws IOException {
+        if (Files.notExists(directory.path())) { // The soak leaves out the test that starts the grid.
+            after_a_fault_on_the_server_the_same_command_goes_on_with_the_corrected_file();
+        }
         launch("down").expect(ExitCode.DONE);
 
         assertThat(refusal("--postgres", url.replace("/shop", "/other"))).contains("uses the database shop");

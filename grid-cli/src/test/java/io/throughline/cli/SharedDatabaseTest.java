@@ -84,6 +84,7 @@ class SharedDatabaseTest {
     }
 
     @Test
+    @Tag("soak")
     void the_owners_dump_carries_a_grid_on_a_new_server_and_the_removal_leaves_the_old_schema() throws Exception {
         create(older, "first");
         prepare(older, "first", false);

@@ -40,6 +40,7 @@ class TopTest {
 
     @ParameterizedTest
     @CsvSource({"q, 0", "\\003, 130"})
+    @Tag("soak")
     void a_key_ends_it_and_the_terminal_has_its_settings_back(String key, int status, SharedGrid grid)
             throws IOException {
         assumeTrue(

@@ -101,6 +101,7 @@ class UpTest {
 
     @Test
     @Order(2)
+    @Tag("soak")
     void an_up_that_is_killed_leaves_a_grid_that_the_next_one_takes_over() throws InterruptedException {
         soon().until(() -> up.grid("status").status() == ExitCode.DONE.status());
         Map<String, ProcessHandle> orphans = up.members();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Members that hang for seconds, one after the other, under 1,000 operations a second. For a minute:
  * {@code -Dthroughline.stalls.seconds=60}.
  */
-@Tag("faults")
+@Tag("soak")
 @ExtendWith(SharedGrid.Once.class)
 class RandomStallsTest {
 

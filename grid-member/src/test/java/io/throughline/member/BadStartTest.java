@@ -230,6 +230,9 @@ class BadStartTest {
     }
 
     private MemberProcessBuilder builder() {
-        return MemberProcess.builder(config).name("bad").home(config.resolve("home"));
+        return MemberProcess.builder(config)
+                .name("bad")
+                .home(config.resolve("home"))
+                .jvmOption("-XX:TieredStopAtLevel=1");
     }
 }

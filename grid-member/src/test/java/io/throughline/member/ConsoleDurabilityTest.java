@@ -52,6 +52,7 @@ class ConsoleDurabilityTest {
     }
 
     @Test
+    @Tag("soak")
     void with_a_provider_it_says_what_is_promised_misses_no_standby_and_finds_a_key() throws IOException {
         try (MemberProcess member = member("managed", "durability: provider");
                 Browser browser = new Browser(folder, member.healthUrl().resolve("/"))) {

@@ -203,6 +203,7 @@ class ConsolePageTest {
     }
 
     @Test
+    @Tag("soak")
     void a_member_is_silent_then_gone_and_the_others_figures_go_on() {
         try {
             underLoad(() -> {

@@ -83,6 +83,7 @@ class DoctorTest {
 
     /** A split-brain protection in hazelcast.yaml is Hazelcast's own, without the correction. */
     @Test
+    @Tag("soak")
     void a_member_that_lacks_a_correction_stays_ready_and_reports_a_broken_promise() throws IOException {
         Path hazelcastYaml = grid.configDirectory().resolve("hazelcast.yaml");
         String usual = Files.readString(hazelcastYaml);
@@ -246,6 +247,7 @@ class DoctorTest {
 
     /** One member for all of it, as each start takes seconds. */
     @Test
+    @Tag("soak")
     void a_member_with_another_clock_build_and_jvm_serves_and_is_told_apart_and_so_it_is_when_it_hangs()
             throws IOException {
         Path commit = folder.resolve("io/throughline/member/commit");

@@ -62,6 +62,7 @@ class LeaveTest {
     }
 
     @Test
+    @Tag("soak")
     void a_shard_that_hangs_does_not_keep_a_member_from_leaving() throws Exception {
         Node primary = grid.shards().shard("shard-1").primary();
         MemberProcess leaving = grid.member(2);
@@ -80,6 +81,7 @@ class LeaveTest {
 
     /** Those that start next then have no writer to watch. */
     @Test
+    @Tag("soak")
     void all_members_may_be_asked_to_leave_at_once_and_none_stays_a_writer() throws Exception {
         List<MemberProcess> leaving = grid.members();
         List<String> addresses = leaving.stream().map(MemberProcess::address).toList();

@@ -260,6 +260,7 @@ class OwnStandbysTest {
     }
 
     @Test
+    @Tag("soak")
     void a_standby_that_cannot_catch_up_is_named_and_the_advice_mends_it() throws IOException {
         HandMadeServer standby = host(primary.standby(""));
         applyWithoutWarning();

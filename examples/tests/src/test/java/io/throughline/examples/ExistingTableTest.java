@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands in the README of the example existing-table, and compares what they print with what it shows. */
-@Tag("slow")
+@Tag("soak")
 class ExistingTableTest {
 
     private static final Path EXAMPLES = Path.of("..").toAbsolutePath().normalize();

@@ -24,7 +24,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 @ExtendWith(SharedGrid.Once.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("soak")
 class NotesApplicationTest {
 
     private final SharedGrid grid;

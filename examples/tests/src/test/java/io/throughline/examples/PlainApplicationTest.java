@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** In a JVM of its own, as an operator starts it. */
 @ExtendWith(SharedGrid.Once.class)
-@Tag("slow")
+@Tag("soak")
 class PlainApplicationTest {
 
     private static final Path LOG = Path.of("target", "plain-application.log");

@@ -82,6 +82,7 @@ class FullHeapTest {
     }
 
     @Test
+    @Tag("soak")
     void a_getAll_of_two_gigabytes_is_refused_and_loadAll_stops() {
         Set<String> keys = LargeRows.insert(grid, 2_048, MIB);
 
@@ -99,6 +100,7 @@ class FullHeapTest {
     }
 
     @Test
+    @Tag("soak")
     void so_are_those_that_one_member_passes_on_to_the_others() {
         HazelcastInstance client = HazelcastClient.newHazelcastClient(grid.clientConfigOf(grid.member(1)));
         try {

@@ -87,7 +87,7 @@ class SplitNetworkTest {
         assertNothingLost();
     }
 
-    @Tag("faults")
+    @Tag("soak")
     @Test
     void three_that_each_hear_nobody_all_refuse_and_none_takes_the_others_place() throws Exception {
         List<Long> fencesBefore = fences();
@@ -117,7 +117,7 @@ class SplitNetworkTest {
     }
 
     /** Hazelcast as it comes leaves both in the cluster: they suspect each other for ever, and what needs both waits. */
-    @Tag("faults")
+    @Tag("soak")
     @Test
     void of_two_that_lose_only_the_link_between_them_one_is_replaced_and_the_others_go_on() throws Exception {
         int oldest = clients.oldest();

@@ -37,6 +37,7 @@ class TwoGridsTest {
                 .port(port)
                 .members(List.of("127.0.0.1:" + port))
                 .heap("256m")
+                .jvmOption("-XX:TieredStopAtLevel=1")
                 .start()) {
             assertThat(stranger.exitCode().get(60, TimeUnit.SECONDS)).isEqualTo(ExitCode.START_REFUSED.status());
             assertThat(Files.readString(stranger.log())).contains("another grid writes to");

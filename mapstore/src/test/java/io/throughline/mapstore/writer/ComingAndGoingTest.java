@@ -29,9 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 class ComingAndGoingTest {
 
-    /** Twenty were asked for; a build has time for eight. */
-    private static final int ROUNDS = Integer.getInteger("throughline.rounds", 8);
-
     private static final int WRITERS = 4;
 
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
@@ -42,12 +39,22 @@ class ComingAndGoingTest {
     @Test
     void rounds_of_joining_and_leaving_fail_no_put_and_fence_no_one_who_has_not_left(GridDatabase database)
             throws Exception {
+        comeAndGo(database, 5);
+    }
+
+    @Test
+    @Tag("soak")
+    void the_same_holds_for_twenty_rounds(GridDatabase database) throws Exception {
+        comeAndGo(database, 20);
+    }
+
+    private void comeAndGo(GridDatabase database, int rounds) throws Exception {
         List<String> left = new ArrayList<>();
         List<CompletableFuture<Void>> leaving = new ArrayList<>();
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 3)) {
             HazelcastInstance client = grid.newClient();
             List<Thread> writers = startWriters(client.getMap("kv"));
-            for (int round = 1; round <= ROUNDS; round++) {
+            for (int round = 1; round <= rounds; round++) {
                 int coming = round % 5 == 0 ? 2 : 1; // 3 → 5 → 3, or the next step of a rolling restart
                 for (int member = 0; member < coming; member++) {
                     grid.join();

@@ -37,8 +37,17 @@ class PromotedOwnersTest {
     private static final Duration HELD_FOR = Duration.ofSeconds(1);
 
     @Test
+    void after_a_kill_no_store_or_load_goes_ahead_of_the_fence(GridDatabase database) throws Exception {
+        try (EmbeddedGrid grid = start(database)) {
+            grid.awaitSafe();
+            assertThat(promoted(grid, database, "key-")).isPositive();
+        }
+    }
+
+    @Test
+    @Tag("soak")
     void in_a_thousand_promotions_no_store_or_load_goes_ahead_of_the_fence(GridDatabase database) throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 3, yaml -> "partitions: " + PARTITIONS + "\n" + yaml)) {
+        try (EmbeddedGrid grid = start(database)) {
             int promotions = 0;
             for (int round = 1; promotions < PROMOTIONS; round++) {
                 grid.awaitSafe();
@@ -46,6 +55,10 @@ class PromotedOwnersTest {
                 grid.join();
             }
         }
+    }
+
+    private static EmbeddedGrid start(GridDatabase database) {
+        return EmbeddedGrid.start(database, 3, yaml -> "partitions: " + PARTITIONS + "\n" + yaml);
     }
 
     /** The oldest member is the master, and only there Hazelcast orders the list before the promotions. */

@@ -402,6 +402,7 @@ class RowDecidesTest {
     }
 
     @Test
+    @Tag("soak")
     void three_writers_add_to_one_counter_a_thousand_times_each() throws Exception {
         Kind kind = Kind.ROWS;
         IMap<String, Object> map = withZeros(kind);
