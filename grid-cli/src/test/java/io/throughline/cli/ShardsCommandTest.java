@@ -2,6 +2,7 @@ package io.throughline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.fixture.Folders;
@@ -17,6 +18,8 @@ import io.throughline.localpostgres.Secrets;
 import io.throughline.localpostgres.Shard;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -76,9 +79,16 @@ class ShardsCommandTest {
                         .contains("east"));
         interruptDrain();
         assertThat(grid("shards", ExitCode.DONE).out()).contains("from shard-1 to east");
-        assertThat(change("drain shard-1").at("/moves/0").fieldNames())
-                .toIterable()
-                .contains("source", "receiver", "partitions", "rows", "millis", "pauseMillis");
+        Process replaced = startSlowDrain();
+        try {
+            assertMoveIsShown();
+            assertThat(change("drain shard-1 --take-over").at("/moves/0").fieldNames())
+                    .toIterable()
+                    .contains("source", "receiver", "partitions", "rows", "millis", "pauseMillis");
+            assertThat(replaced.waitFor()).isEqualTo(ExitCode.BUSY.status());
+        } finally {
+            replaced.destroyForcibly().waitFor();
+        }
 
         onFirstShard(
                 "postgres",
@@ -137,8 +147,9 @@ class ShardsCommandTest {
 
     @Test
     @Tag("soak")
-    void a_grid_on_existing_servers_moves_to_another_server() throws IOException {
-        try (HandMadeServer first = HandMadeServer.start();
+    void a_grid_on_existing_servers_moves_to_another_version_of_postgresql_and_back() throws IOException {
+        assumeTrue(Files.isDirectory(HandMadeServer.installedPrograms()), "Debian's postgresql is not installed");
+        try (HandMadeServer first = HandMadeServer.start(HandMadeServer.installedPrograms());
                 HandMadeServer second = HandMadeServer.start()) {
             second.execute(
                     "postgres", "CREATE ROLE keeper LOGIN CREATEROLE CREATEDB PASSWORD '" + second.password() + "'");
@@ -149,6 +160,7 @@ class ShardsCommandTest {
             change("add east --postgres postgresql://keeper@" + second.address() + " --password-file "
                     + second.passwordFile());
             change("rebalance");
+            change("drain east");
             change("drain shard-1");
             change("remove shard-1");
             first.stop();
@@ -169,26 +181,57 @@ class ShardsCommandTest {
         grid("import kv " + rows, ExitCode.DONE);
     }
 
-    /** At this rate, the copy would take five minutes. */
-    private void interruptDrain() throws IOException, InterruptedException {
+    /** Returns once the command copies, which would take five minutes. */
+    private Process startSlowDrain() throws IOException, InterruptedException {
         Path err = home.resolve("drain.err");
         Process drain = launcher.start(
                 Map.of(), home.resolve("drain.out"), err, arguments("shards drain shard-1 --yes --throttle 1KiB"));
         try {
             await().atMost(ForegroundUp.SOON)
-                    .untilAsserted(() -> assertThat(InProcess.grid(
-                                            "shards",
-                                            "--config",
-                                            directory.config().toString())
-                                    .out())
-                            .as(Files.readString(err))
-                            .contains("copying"));
-            grid("shards cancel --yes", ExitCode.BUSY);
+                    .untilAsserted(() -> assertThat(err).content().containsPattern("copying, about .* left"));
+            return drain;
+        } catch (RuntimeException e) {
+            drain.destroy();
+            drain.waitFor();
+            throw e;
+        }
+    }
+
+    private void interruptDrain() throws IOException, InterruptedException {
+        Process drain = startSlowDrain();
+        try {
+            assertThat(grid("shards cancel --yes --json", ExitCode.BUSY).json().path("problems"))
+                    .hasSize(1);
         } finally {
             drain.destroy();
             drain.waitFor();
         }
-        assertThat(err).content().contains("again to go on");
+        assertThat(home.resolve("drain.err")).content().contains("again to go on");
+    }
+
+    private void assertMoveIsShown() {
+        await().atMost(ForegroundUp.SOON)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> {
+                    assertThat(page("/metrics")).containsPattern("throughline_move_partitions\\S* [1-9]");
+                    assertThat(page("/console/grid.json")).contains("copying");
+                    assertThat(InProcess.grid(arguments("status")).out()).contains("from shard-1 to east, copying");
+                    assertThat(InProcess.grid(arguments("doctor --json --puts 1"))
+                                    .out())
+                            .contains("from shard-1 to east is under way");
+                });
+    }
+
+    private String page(String path) throws IOException {
+        try (InputStream page = directory
+                .existingState()
+                .healthUrls()
+                .get(0)
+                .resolve(path)
+                .toURL()
+                .openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private Node primaryOf(int shard) {

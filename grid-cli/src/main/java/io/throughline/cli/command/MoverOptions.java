@@ -43,7 +43,7 @@ final class MoverOptions {
     int run(ShardsDialogue dialogue, Function<Mover, MovePlan> planner, String outcome) {
         MoveOptions options = options();
         return dialogue.run((site, config) -> {
-            MovePlan plan = planner.apply(mover(config, options.withListener(new MoveProgress(List.of(), dialogue))));
+            MovePlan plan = planner.apply(mover(config, options.withListener(new MoveProgress(dialogue))));
             return new ShardsChange(
                     steps(plan),
                     List.of(),
@@ -51,7 +51,7 @@ final class MoverOptions {
                     plan.after(),
                     true,
                     () -> {
-                        try (MoveProgress progress = new MoveProgress(plan.moves(), dialogue)) {
+                        try (MoveProgress progress = new MoveProgress(plan.moves(), throttle != null, dialogue)) {
                             mover(config, options.withListener(progress)).run(plan);
                         }
                         return List.of();

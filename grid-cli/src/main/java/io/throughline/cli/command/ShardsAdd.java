@@ -63,12 +63,7 @@ final class ShardsAdd implements Callable<Integer> {
     private ShardsDialogue dialogue = new ShardsDialogue();
 
     @Mixin
-    private AdministratorOptions administrators = new AdministratorOptions();
-
-    @Option(
-            names = "--subscribers-ready",
-            description = "Create tables even if a publication takes them in. Its subscribers must have them first.")
-    private boolean subscribersReady;
+    private PreparationOptions preparation = new PreparationOptions();
 
     @Override
     public Integer call() {
@@ -93,7 +88,7 @@ final class ShardsAdd implements Callable<Integer> {
 
     private ShardsChange onOwnServers(ShardsSite site, GridConfig config, OwnServers servers) {
         servers.reserve();
-        ShardChanges changes = new ShardChanges(config, administrators.on(site, dialogue.screen()));
+        ShardChanges changes = new ShardChanges(config, preparation.administrators(site, dialogue.screen()));
         boolean known = CurrentShards.of(config).shardNames().contains(name);
         List<String> obstacles = !known
                 ? changes.obstaclesToAdd(name)
@@ -133,10 +128,10 @@ final class ShardsAdd implements Callable<Integer> {
                             + ". Give the same in the URL, or leave that part out.");
         }
         PostgresUrl url = PostgresOptions.withPassword(given, "--password-file", passwordFile, dialogue.screen());
-        Function<ShardConfig, Administrator> present = administrators.on(site, dialogue.screen());
+        Function<ShardConfig, Administrator> present = preparation.administrators(site, dialogue.screen());
         ShardChanges.Plan plan = new ShardChanges(
                         config, asked -> asked.name().equals(name) ? url.login() : present.apply(asked))
-                .add(shard, () -> replicatorPassword(site), subscribersReady);
+                .add(shard, () -> replicatorPassword(site), preparation.subscribersReady());
         List<String> steps = new ArrayList<>(plan.steps());
         if (plan.obstacles().isEmpty() && site.files().needs(yaml -> ShardsText.withShard(yaml, shard))) {
             steps.add(fileStep(config));

@@ -34,7 +34,7 @@ final class ShardsCancel implements Callable<Integer> {
     }
 
     private ShardsChange plan(ShardsSite site, GridConfig config) {
-        MoveOptions options = mover.options().withListener(new MoveProgress(List.of(), dialogue));
+        MoveOptions options = mover.options().withListener(new MoveProgress(dialogue));
         GridConfig current = CurrentShards.of(config);
         List<NodeState> servers = site.askServers(current);
         if (servers.stream()

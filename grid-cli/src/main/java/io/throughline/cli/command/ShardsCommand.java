@@ -6,6 +6,7 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridAccessOptions;
 import io.throughline.cli.JsonOption;
+import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.shards.RightsCheck;
 import io.throughline.cli.shards.ServerErrors;
@@ -20,8 +21,6 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.move.MoveException;
 import io.throughline.mapstore.move.ShardSize;
 import io.throughline.mapstore.routing.Placement;
-import io.throughline.mapstore.routing.Routes;
-import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -29,7 +28,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -123,14 +121,7 @@ final class ShardsCommand implements Callable<Integer> {
         List<Placement> found = new ArrayList<>();
         for (ShardConfig shard : config.shards()) {
             try (Connection primary = connections.primary(shard, ANSWER_SECONDS)) {
-                Optional<Placement> routes = RoutesTable.read(primary);
-                found.add(
-                        routes.isPresent()
-                                ? routes.get()
-                                : Placement.fixed(
-                                        new UUID(0, 0),
-                                        config.shards(),
-                                        Routes.read(primary, config).shardMap()));
+                found.add(KnownRoutes.on(primary, config));
             } catch (SQLException e) {
                 throw new CommandFailed(
                         ExitCode.FAILED,

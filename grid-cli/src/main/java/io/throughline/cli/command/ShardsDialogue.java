@@ -8,6 +8,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.local.OwnServers;
+import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.cli.transfer.OnSignal;
@@ -104,20 +105,28 @@ final class ShardsDialogue {
         }
         report.put("exitCode", 0).put("dryRun", dryRun).put("changed", false);
         List.of("steps", "warnings", "after", "moves", "notes", "problems").forEach(report::putArray);
-        ShardsSite site = ShardsSite.open(grid.source(), screen());
+        ShardsSite site;
+        try {
+            site = ShardsSite.open(grid.source(), screen());
+        } catch (CommandFailed e) {
+            return ended(failed(e.exitCode(), e.text(), e));
+        }
         Thread worker = Thread.currentThread();
         OnSignal signal = new OnSignal(() -> stop(worker, site));
         try (site) {
-            int status = statusOf(planner, site);
-            if (json) {
-                Screen.of(spec.commandLine())
-                        .printRaw(report.put("exitCode", status).toPrettyString());
-            }
-            return status;
+            return ended(statusOf(planner, site));
         } finally {
             reported.countDown();
             signal.forget();
         }
+    }
+
+    private int ended(int status) {
+        if (json) {
+            Screen.of(spec.commandLine())
+                    .printRaw(report.put("exitCode", status).toPrettyString());
+        }
+        return status;
     }
 
     private int statusOf(Planner planner, ShardsSite site) {
@@ -255,6 +264,7 @@ final class ShardsDialogue {
     private void stop(Thread worker, ShardsSite site) {
         try (site) {
             if (askWorkToEnd(worker)) {
+                ProgressLine.onStandardError().end();
                 screen().say("Stopping after the current step …");
                 if (!reported.await(SECONDS_TO_STOP, TimeUnit.SECONDS)) {
                     screen().say("The change is unfinished. Run this command again to go on.");

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 @Command(
         name = "enable",
@@ -24,12 +23,7 @@ final class ShardsEnable implements Callable<Integer> {
     private ShardsDialogue dialogue = new ShardsDialogue();
 
     @Mixin
-    private AdministratorOptions administrators = new AdministratorOptions();
-
-    @Option(
-            names = "--subscribers-ready",
-            description = "Create tables even if a publication takes them in. Its subscribers must have them first.")
-    private boolean subscribersReady;
+    private PreparationOptions preparation = new PreparationOptions();
 
     @Override
     public Integer call() {
@@ -37,8 +31,8 @@ final class ShardsEnable implements Callable<Integer> {
     }
 
     private ShardsChange plan(ShardsSite site, GridConfig config) throws IOException {
-        ShardChanges.Plan plan =
-                new ShardChanges(config, administrators.on(site, dialogue.screen())).enable(subscribersReady);
+        ShardChanges.Plan plan = new ShardChanges(config, preparation.administrators(site, dialogue.screen()))
+                .enable(preparation.subscribersReady());
         List<String> steps = new ArrayList<>(plan.steps());
         if (site.files().needs(ShardsText::withResharding)) {
             steps.add("Write 'resharding: true' into " + config.file()

@@ -32,9 +32,6 @@ final class ShardsRemove implements Callable<Integer> {
     @Mixin
     private ShardsDialogue dialogue = new ShardsDialogue();
 
-    @Mixin
-    private AdministratorOptions administrators = new AdministratorOptions();
-
     @Override
     public Integer call() {
         return dialogue.run(this::plan);
@@ -52,8 +49,12 @@ final class ShardsRemove implements Callable<Integer> {
                 && CurrentShards.routes(config)
                         .filter(routes -> !routes.has(name))
                         .isPresent();
-        ShardChanges.Plan plan =
-                leftOver ? null : new ShardChanges(config, administrators.on(site, dialogue.screen())).remove(name);
+        ShardChanges.Plan plan = leftOver
+                ? null
+                : new ShardChanges(config, shard -> {
+                            throw new IllegalStateException("a removal needs no administrator");
+                        })
+                        .remove(name);
         List<String> obstacles = new ArrayList<>(plan == null ? List.of() : plan.obstacles());
         List<String> steps = new ArrayList<>();
         // An outdated file may have no other shard.

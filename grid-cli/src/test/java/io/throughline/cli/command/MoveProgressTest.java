@@ -22,7 +22,7 @@ class MoveProgressTest {
             for (int move = 0; move < moves.size(); move++) {
                 for (MoveState.Phase phase : MoveState.Phase.values()) {
                     for (int rows = 0; rows < 30; rows += 7) {
-                        double share = MoveProgress.share(moves, move, phase, rows);
+                        double share = MoveProgress.share(moves, move, phase, rows, plan % 2 == 0 ? 0.7 : 0.95);
                         assertThat(share).isBetween(last - 1e-9, 1.0);
                         last = share;
                     }
@@ -33,9 +33,17 @@ class MoveProgressTest {
     }
 
     @Test
-    void the_time_left_follows_the_pace_of_this_run() {
-        assertThat(MoveProgress.timeLeft(0, 0, Duration.ofSeconds(10))).isEmpty();
-        assertThat(MoveProgress.timeLeft(0, 0.25, Duration.ofSeconds(10))).isEqualTo(", about 30 s left");
-        assertThat(MoveProgress.timeLeft(0.8, 0.9, Duration.ofMinutes(5))).isEqualTo(", about 5 min left");
+    void the_time_left_forgets_a_quick_start_and_a_copy_that_begins_again() {
+        long second = Duration.ofSeconds(1).toNanos();
+        TimeLeft left = new TimeLeft();
+        assertThat(left.at(0, 0)).isEmpty();
+        assertThat(left.at(10 * second, 0)).isEmpty();
+        assertThat(left.at(12 * second, 0.5)).isEqualTo(", about 2 s left");
+        for (int step = 1; step < 20; step++) {
+            left.at((12 + step) * second, 0.5 + step / 1000.0);
+        }
+        assertThat(left.at(32 * second, 0.52)).isEqualTo(", about 8 min left");
+        assertThat(left.at(33 * second, 0)).isEmpty();
+        assertThat(left.at(43 * second, 0.25)).isEqualTo(", about 30 s left");
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Finds the login of PostgreSQL's administrator on a shard; a picocli mixin. */
-final class AdministratorOptions {
+/** What {@code shards enable} and {@code add} need to prepare the servers; a picocli mixin. */
+final class PreparationOptions {
 
     private static final String PASSWORD_OPTION = "--postgres-password-file";
 
@@ -30,7 +30,16 @@ final class AdministratorOptions {
                     "A file with that role's password. Default: PGPASSWORD, then a prompt for each shard. The own servers of './grid up' need none.")
     private @Nullable Path passwordFile;
 
-    Function<ShardConfig, Administrator> on(ShardsSite site, Screen screen) {
+    @Option(
+            names = "--subscribers-ready",
+            description = "Create tables even if a publication takes them in. Its subscribers must have them first.")
+    private boolean subscribersReady;
+
+    boolean subscribersReady() {
+        return subscribersReady;
+    }
+
+    Function<ShardConfig, Administrator> administrators(ShardsSite site, Screen screen) {
         return shard -> find(site, shard, screen);
     }
 
