@@ -75,19 +75,22 @@ public final class Duties {
         gained.put(partition, new Gained(++noted, null, Gain.INHERITED));
     }
 
-    /** Tells another shard's duties of the gains of some partitions, and of everyone who has left. */
-    synchronized void passOn(Duties other, IntPredicate partitions) {
+    /**
+     * Tells another shard's duties of the gains of some partitions, and of everyone who has left.
+     *
+     * @param waitedOut the partitions whose earlier owner can serve nothing any more, so that no lease must begin for them
+     */
+    synchronized void passOn(Duties other, IntPredicate partitions, IntPredicate waitedOut) {
         other.addLeft(left);
         gained.forEach((partition, gain) -> {
-            if (!partitions.test(partition)) {
-                return;
-            }
-            if (gain.from() == null) {
-                other.orphaned(partition);
-            } else {
-                other.gained(partition, gain.from(), gain.gain());
+            if (partitions.test(partition)) {
+                other.add(partition, gain.from(), waitedOut.test(partition) ? Gain.HANDED_OVER : gain.gain());
             }
         });
+    }
+
+    private synchronized void add(int partition, @Nullable UUID from, Gain gain) {
+        gained.put(partition, new Gained(++noted, from, gain));
     }
 
     private synchronized void addLeft(Set<UUID> members) {

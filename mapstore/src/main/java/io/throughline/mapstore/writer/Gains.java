@@ -27,8 +27,15 @@ public final class Gains {
 
     /** Tells a writer of the past and future gains of these partitions. */
     public synchronized void tell(ShardWriter writer, IntPredicate partitions) {
-        IntPredicate told = writers.put(writer, partitions);
-        all().passOn(writer.duties(), told == null ? partitions : partitions.and(told.negate()));
+        IntPredicate told = writers.getOrDefault(writer, partition -> false);
+        all().passOn(writer.duties(), partitions.and(told.negate()), this::isWaitedOut);
+        writers.put(writer, partitions);
+    }
+
+    /** A second lease for a death of long ago would hold up the writes after a move. */
+    private boolean isWaitedOut(int partition) {
+        return writersOf(partition).findAny().isPresent()
+                && writersOf(partition).allMatch(writer -> writer.isDoneWith(partition));
     }
 
     public synchronized void forget(ShardWriter writer) {

@@ -139,6 +139,11 @@ public final class ShardWriter {
         return !session().duties().owes(partition) && ownershipOf(partition) == Ownership.State.MINE;
     }
 
+    /** As {@link #mayWriteNow}, whoever owns the partition. */
+    boolean isDoneWith(int partition) {
+        return !session().duties().owes(partition) && !leases.runs(partition, System.nanoTime());
+    }
+
     /** What stands in the row, when it differs from the stamp of a batch that was not applied because of it. */
     public void found(WriterRow row) throws NotAllowedException {
         session().ownRow().found(row);

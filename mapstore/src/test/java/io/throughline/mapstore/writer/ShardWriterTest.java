@@ -118,6 +118,30 @@ class ShardWriterTest {
     }
 
     @Test
+    void a_new_shard_begins_a_lease_only_where_another_shard_has_not_finished_one() throws SQLException {
+        Gains gains = new Gains(membership);
+        ShardWriter leasing = withLease();
+        gains.tell(writer, partition -> true);
+        gains.tell(leasing, partition -> partition == 7);
+        gains.gained(6, UUID.randomUUID(), Duties.Gain.INHERITED);
+        gains.gained(7, UUID.randomUUID(), Duties.Gain.INHERITED);
+        writer.authorize(connection(sql -> {}));
+        leasing.authorize(connection(sql -> {}));
+        gains.gained(8, UUID.randomUUID(), Duties.Gain.INHERITED);
+
+        ShardWriter added = withLease();
+        gains.tell(added, partition -> true);
+        assertThat(added.mayWriteNow(6)).isFalse();
+        added.authorize(connection(sql -> {}));
+
+        assertThat(List.of(6, 7, 8)).filteredOn(added::mayWriteNow).containsExactly(6);
+    }
+
+    private ShardWriter withLease() {
+        return new ShardWriter(FixedRoutes.ofOneShard(), membership, ownership(), Duration.ofDays(1), shard -> {});
+    }
+
+    @Test
     void nothing_is_sent_while_this_member_merges() {
         Connection unused = stub(Connection.class, (proxy, method, arguments) -> {
             throw new AssertionError(method);
