@@ -197,6 +197,10 @@ final class Mirror {
             throw new SQLException("a large transaction has just committed", TableLocks.LOCKED);
         }
         apply(last);
+    }
+
+    /** Marks the source's rows as copies. This must commit together with the decision. */
+    void markSourceRows() throws SQLException {
         MoveRecord.markCopies(source, tables);
     }
 

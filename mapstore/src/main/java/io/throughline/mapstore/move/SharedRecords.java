@@ -23,10 +23,6 @@ final class SharedRecords {
 
     private static void copy(Session from, Session to, String table, String key, String wanted, String onConflict)
             throws SQLException {
-        // An upgrade may have been postponed for the sake of logical subscribers.
-        if (from.holds("SELECT to_regclass(?) IS NULL", table)) {
-            return;
-        }
         String keys = "SELECT " + key + "::text FROM " + table + " WHERE " + wanted;
         Set<String> missing = new HashSet<>(from.texts(keys));
         if (!missing.isEmpty()) {

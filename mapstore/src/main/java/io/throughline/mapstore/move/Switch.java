@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Hands the partitions over, once the receiver has their rows. */
 record Switch(Claim claim, Move move, Mirror mirror, Progress progress) {
@@ -49,17 +50,20 @@ record Switch(Claim claim, Move move, Mirror mirror, Progress progress) {
         for (int left = mirror.catchUp(); left > 0 && left < before; left = mirror.catchUp()) {
             before = left;
         }
-        long asked = System.nanoTime();
+        AtomicLong asked = new AtomicLong();
         AtomicBoolean decided = new AtomicBoolean();
         try {
             claim.durably(source, () -> {
                 mirror.holdTables(source);
-                // A batch takes them in this order, because its trigger calls hold_partition.
-                Claim.lockBriefly(source, "throughline.writer, throughline.routes", "EXCLUSIVE", wait);
+                mirror.markSourceRows();
                 claim.durably(receiver, () -> {
-                    receiver.execute("SET LOCAL idle_in_transaction_session_timeout = '2s'; SET LOCAL lock_timeout = "
-                            + wait.toMillis());
+                    receiver.execute("SET LOCAL lock_timeout = " + wait.toMillis());
                     mirror.holdTables(receiver);
+                    // From here on, writers wait for every round trip.
+                    asked.set(System.nanoTime());
+                    // A batch takes them in this order, because its trigger calls hold_partition.
+                    Claim.lockBriefly(source, "throughline.writer, throughline.routes", "EXCLUSIVE", wait);
+                    receiver.execute("SET LOCAL idle_in_transaction_session_timeout = '2s'");
                     mirror.complete();
                     SharedRecords.copy(source, receiver);
                     Claim.prepare(receiver, next);
@@ -68,7 +72,7 @@ record Switch(Claim claim, Move move, Mirror mirror, Progress progress) {
                 decided.set(true);
             });
             claim.publish(receiver, next);
-            progress.paused(Duration.ofNanos(System.nanoTime() - asked));
+            progress.paused(Duration.ofNanos(System.nanoTime() - asked.get()));
             claim.publish(next);
         } catch (SQLException failure) {
             // Once the source may have committed, only a renewed claim may go on. Another attempt would replace the

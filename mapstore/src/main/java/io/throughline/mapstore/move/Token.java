@@ -61,7 +61,8 @@ final class Token {
                     throw new MoveException(
                             MoveException.Reason.OTHER_MOVER,
                             "Another mover is at work: " + holder.name() + ", last seen on " + session.shard() + " "
-                                    + holder.silentSeconds() + " s ago. Wait for it or stop it. After "
+                                    + holder.silentSeconds()
+                                    + " s ago. Wait for it, stop it, or replace it with the option --take-over of drain, rebalance or cancel. After "
                                     + MoveState.LONGEST_SILENCE.toSeconds()
                                     + " s of silence, the next command replaces it.");
                 }

@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -25,13 +26,23 @@ import org.postgresql.copy.PGCopyOutputStream;
 @ExtendWith(SharedShards.class)
 class MoveCost {
 
+    private static final int ROUNDS = 5;
+    private static final List<Size> SIZES =
+            List.of(new Size(30_000, 200), new Size(300_000, 200), new Size(100, 1 << 20));
+
+    private record Size(int rows, int valueBytes) {}
+
     @Test
     void measure(GridDatabase database) throws Exception {
         MovingGrid grid = new MovingGrid(database, "maps: {kv: {value-format: text}}\n");
         grid.drain(TWO);
-        measure(grid, ONE, TWO, 30_000, 200);
-        measure(grid, TWO, ONE, 300_000, 200);
-        measure(grid, ONE, TWO, 100, 1 << 20);
+        int moves = 0;
+        for (int round = 0; round < ROUNDS; round++) {
+            for (Size size : SIZES) {
+                boolean back = moves++ % 2 == 1;
+                measure(grid, back ? TWO : ONE, back ? ONE : TWO, size.rows(), size.valueBytes());
+            }
+        }
     }
 
     private static void measure(MovingGrid grid, String source, String receiver, int rows, int valueBytes)
