@@ -39,7 +39,7 @@ import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
-import io.throughline.mapstore.store.RoutesWatch;
+import io.throughline.mapstore.store.RoutesHealth;
 import io.throughline.mapstore.table.MemberTables;
 import io.throughline.mapstore.writer.GridMembers;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class MemberStores implements AutoCloseable {
     private final GridMembers gridMembers;
 
     private final MemberCore core;
-    private final RoutesWatch routesWatch;
+    private final RoutesHealth routesHealth;
     private final ChangeFeeds feeds;
     private final Loading loads;
     private final List<Feature> features;
@@ -91,7 +91,7 @@ public final class MemberStores implements AutoCloseable {
         configured.install(patches, gridMembers);
         patches.guardJoins(gridMembers);
         this.core = new MemberCore(member, tables, patches, routes, connected, meters, whenFenced);
-        this.routesWatch = RoutesWatch.provide(core);
+        this.routesHealth = RoutesHealth.provide(core);
         HeapGuard heap = new HeapGuard(core);
         this.feeds = new ChangeFeeds(core);
         this.loads = new Loading(core, heap::isShortOfRoom, feeds::haveBegun);
@@ -216,7 +216,7 @@ public final class MemberStores implements AutoCloseable {
     }
 
     public List<ShardHealth> health() {
-        return routesWatch.health();
+        return routesHealth.health();
     }
 
     public List<FeedStatus> changeFeeds() {

@@ -176,10 +176,7 @@ public final class Claim implements AutoCloseable {
     }
 
     private static boolean lags(Session session, Placement newest) throws SQLException {
-        // In this order, a member that publishes in between cannot hide the version.
-        boolean prepared = session.call(RoutesTable::readPrepared)
-                .filter(next -> next.id().equals(newest.id()))
-                .isPresent();
+        Placement prepared = session.call(RoutesTable::readPrepared).orElse(null);
         Placement own = Sessions.routesOf(session);
         if (own.id().equals(newest.id())) {
             return false;
@@ -188,9 +185,7 @@ public final class Claim implements AutoCloseable {
             throw Retries.passing("Another mover has just changed the routes");
         }
         String shard = session.shard();
-        if (own.version() < newest.version()
-                && (newest.describes(shard, own.version())
-                        || (prepared && !newest.decidedBy().equals(shard)))) {
+        if (own.version() < newest.version() && !newest.findsRestored(shard, own.version(), prepared)) {
             return true;
         }
         throw MoveException.refused(

@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of a grid's routes: its shards, and where each partition is. Immutable.
@@ -131,6 +132,15 @@ public record Placement(
     /** Tells whether a shard whose own routes have this version serves exactly the partitions that this version gives it. */
     public boolean describes(String shard, long itsVersion) {
         return itsVersion == version || (itsVersion < version && itsVersion >= changedIn.getOrDefault(shard, 0L));
+    }
+
+    /**
+     * Tells whether a shard was restored from before its last move, given that this version is durable. A receiver that has this version
+     * prepared has all its rows, and is only late. Read {@code prepared} before {@code itsVersion}, because the shard may adopt it in between.
+     */
+    public boolean findsRestored(String shard, long itsVersion, @Nullable Placement prepared) {
+        boolean canAdopt = prepared != null && prepared.id.equals(id) && !decidedBy.equals(shard);
+        return itsVersion < version && !describes(shard, itsVersion) && !canAdopt;
     }
 
     /** Returns the shards for a program with this file. The file's hosts win, because each network may have its own names for them. */

@@ -38,8 +38,7 @@ record RouteVersions(Map<String, GridRecord> records, Placement newest) {
         if (record.version() == newest.version()) {
             return !isNewest(record.routes());
         }
-        return !newest.describes(shard, record.version())
-                && (shard.equals(newest.decidedBy()) || !isNewest(record.prepared()));
+        return newest.findsRestored(shard, record.version(), record.prepared());
     }
 
     private boolean isNewest(@Nullable Placement version) {

@@ -16,19 +16,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the health of a member's shards together with their routes, and notes the unfinished move. Thread-safe. */
-public final class RoutesWatch implements RoutesSource {
+public final class RoutesHealth implements RoutesSource {
 
     private final MemberCore core;
     private volatile @Nullable MoveState move;
 
-    private RoutesWatch(MemberCore core) {
+    private RoutesHealth(MemberCore core) {
         this.core = core;
     }
 
-    public static RoutesWatch provide(MemberCore core) {
-        RoutesWatch watch = new RoutesWatch(core);
-        core.member().hazelcast().getUserContext().put(KEY, watch);
-        return watch;
+    public static RoutesHealth provide(MemberCore core) {
+        RoutesHealth source = new RoutesHealth(core);
+        core.member().hazelcast().getUserContext().put(KEY, source);
+        return source;
     }
 
     @Override
@@ -74,31 +74,16 @@ public final class RoutesWatch implements RoutesSource {
         return found;
     }
 
-    /** A shard that is behind is well if it can still adopt the member's version. The order of the readings allows for that meanwhile. */
     private ShardHealth withRoutes(ShardHealth health, Connection connection) throws SQLException {
         Placement known = core.liveRoutes().placement();
-        if (!isBehind(known, health.shard(), versionOn(connection))) {
-            return health;
-        }
-        boolean canAdopt = !known.decidedBy().equals(health.shard())
-                && RoutesTable.readPrepared(connection)
-                        .filter(next -> next.id().equals(known.id()))
-                        .isPresent();
-        long version = versionOn(connection);
-        return canAdopt || !isBehind(known, health.shard(), version)
+        Placement prepared = RoutesTable.readPrepared(connection).orElse(null);
+        long version = RoutesTable.read(connection).map(Placement::version).orElse(0L);
+        return !known.findsRestored(health.shard(), version, prepared)
                 ? health
                 : unwritable(
                         health,
                         "it has version " + version + " of the routes and the grid has version " + known.version()
                                 + ", so it was restored from before its last move. Restore it to a later time (docs/operations/backup.md)");
-    }
-
-    private static boolean isBehind(Placement known, String shard, long version) {
-        return version < known.version() && !known.describes(shard, version);
-    }
-
-    private static long versionOn(Connection connection) throws SQLException {
-        return RoutesTable.read(connection).map(Placement::version).orElse(0L);
     }
 
     private static ShardHealth unwritable(ShardHealth health, String reason) {
