@@ -10,7 +10,9 @@ from throughline.server import UPGRADE_NOTICE
 
 DATABASE = "moves"
 SOURCE, RECEIVER = "shard-1", "shard-2"
-SESSIONS = "FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'throughline resilient client'"
+# A proxy may replace a session's name, so "shards enable" must find it by this lock.
+SESSIONS = """FROM pg_stat_activity JOIN pg_locks USING (pid)
+WHERE datname = current_database() AND locktype = 'advisory' AND (classid, objid) = (1953002095, 1668050548)"""
 
 _PARTITIONS = 271
 

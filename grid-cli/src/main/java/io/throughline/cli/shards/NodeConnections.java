@@ -61,12 +61,16 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
         }
     }
 
-    /** With row_security off, a policy that would hide rows raises an error instead, so no export is short without a word. */
+    /**
+     * With row_security off, a policy that would hide rows raises an error instead, so no export is short without a word. Without the
+     * second setting, sql/routes/earlier_commands.sql would take this program for an earlier release.
+     */
     private Connection prepared(Connection connection, List<ShardConfig> shards, boolean needsRecord, int answerSeconds)
             throws SQLException {
         try (Statement statement = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, answerSeconds * 1000); // The login may have had longer.
-            statement.execute("SET row_security = off; " + SessionSettings.OF_DOCUMENTS);
+            statement.execute(
+                    "SET row_security = off; SET throughline.follows_routes = on; " + SessionSettings.OF_DOCUMENTS);
             for (ShardConfig shard : shards) {
                 records.check(shard.name(), connection, needsRecord);
             }

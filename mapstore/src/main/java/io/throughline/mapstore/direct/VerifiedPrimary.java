@@ -14,8 +14,9 @@ import java.sql.Statement;
  */
 final class VerifiedPrimary implements ConnectionSource {
 
-    private static final String ASK =
-            "SELECT shard, (extract(epoch FROM clock_timestamp()) * 1000)::bigint FROM throughline.grid";
+    /** These are two statements, so that the snapshot of the second is younger than the lock. */
+    private static final String ASK = "SELECT pg_advisory_lock_shared(" + RoutesTable.CLIENT_LOCK + ");"
+            + " SELECT shard, (extract(epoch FROM clock_timestamp()) * 1000)::bigint FROM throughline.grid";
 
     /** Of our own: nothing that trying again would cure. */
     private static final String WRONG_SHARD = "42TL1";
@@ -96,7 +97,9 @@ final class VerifiedPrimary implements ConnectionSource {
     private boolean verify(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             long asked = System.nanoTime();
-            try (ResultSet row = statement.executeQuery(ASK)) {
+            statement.execute(ASK);
+            statement.getMoreResults();
+            try (ResultSet row = statement.getResultSet()) {
                 String found = row.next() ? row.getString(1) : "no shard of a grid";
                 boolean enabled = found.equals(shard + RoutesTable.UPGRADE_NOTICE);
                 if (!enabled && !found.equals(shard)) {

@@ -26,6 +26,12 @@ public final class RoutesTable {
     /** Follows the name in {@code throughline.grid} after {@code shards enable}. Earlier releases refuse that name, and show it. */
     public static final String UPGRADE_NOTICE = " (upgrade this program)";
 
+    /**
+     * The advisory lock that a resilient client shares on a primary before it looks for routes. {@code shards enable} finds the session by it,
+     * even if a proxy replaces {@code application_name}. The numbers spell "thro" and "clnt".
+     */
+    public static final String CLIENT_LOCK = "1953002095, 1668050548";
+
     private static final String COLUMNS =
             "version, id, decided_by, shards, hosts, changed_in, removed, owners, leaders";
 

@@ -7,6 +7,7 @@ import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.internal.Administrator;
+import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.shard.EarlierSessions;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
@@ -27,10 +28,13 @@ record ClientSessions(
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     // Every role sees these columns of every session. PgBouncer can append the client's address to the name.
-    // Another proxy may replace the name, so every session of the members' role with an unknown name counts too.
+    // Another proxy may replace the name, and earlier releases take no lock.
+    // So every session of the members' role with an unknown name counts too.
     private static final String CLIENTS =
             " FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
-                    + " AND (application_name ~ '^throughline (resilient )?client( - |$)' OR usename = ? AND application_name !~ '^throughline ')";
+                    + " AND (application_name ~ '^throughline (resilient )?client( - |$)' OR usename = ? AND application_name !~ '^throughline '"
+                    + " OR pid IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND (classid, objid, objsubid) = ("
+                    + RoutesTable.CLIENT_LOCK + ", 2)))";
     private static final String LISTED = CLIENTS + " AND pid = ANY (string_to_array(?, ',')::integer[])";
     private static final String OUT_OF_REACH = "SELECT DISTINCT usename" + CLIENTS
             + " AND NOT pg_has_role(usesysid, 'USAGE') AND NOT pg_has_role('pg_signal_backend', 'USAGE')";

@@ -51,7 +51,7 @@ public final class Enabling {
         return List.of(
                 "Store the routes on " + String.join(", ", grid.config().shardNames())
                         + ". Each shard pauses for a moment.",
-                "Refuse members, resilient clients and commands of release 0.2.0 or earlier from now on, including those that are stopped now. This cannot be undone.",
+                "From now on, refuse the members and resilient clients of release 0.2.0 or earlier, and their commands that read the shards, such as export. This cannot be undone.",
                 "End the sessions of resilient clients, and of unknown programs with the members' role, on all servers. The clients reconnect by themselves.");
     }
 
@@ -132,7 +132,10 @@ public final class Enabling {
                 owner.rollback();
                 if (System.nanoTime() - end > 0 || !Pause.of(BETWEEN_TRIES)) {
                     throw new StartRefusedException(
-                            shard + ": another session, such as pg_dump, keeps throughline.writer locked. " + AGAIN, e);
+                            shard
+                                    + ": another session, such as pg_dump or VACUUM, keeps one of the grid's tables locked. "
+                                    + AGAIN,
+                            e);
                 }
             }
         }

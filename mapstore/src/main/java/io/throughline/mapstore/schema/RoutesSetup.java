@@ -15,10 +15,14 @@ public final class RoutesSetup {
     /** The last script locks the writers, so nothing slow may follow it. */
     static final List<String> SCRIPTS = List.of("routes/move.sql", "routes/enabled.sql", "routes/routes.sql");
 
+    private static final String REFUSES_EARLIER_COMMANDS =
+            "SELECT EXISTS (SELECT FROM pg_statistic_ext WHERE stxname = 'upgrade_this_program' AND stxnamespace = to_regnamespace(?))";
+
     private RoutesSetup() {}
 
     /** The caller has begun a transaction as the owner of the tables, and commits it. */
     public static void install(Connection owner, GridConfig config, String shard, Placement first) throws SQLException {
+        refuseEarlierCommands(owner);
         String member = config.database().credentials().user().replace("\"", "\"\"");
         for (String script : SCRIPTS) {
             Queries.execute(owner, SqlFiles.script(script, Map.of("member_role", member)));
@@ -31,8 +35,24 @@ public final class RoutesSetup {
                 shard + RoutesTable.UPGRADE_NOTICE);
     }
 
-    /** The members may have got another role since {@link #install}. */
-    static void grantToMembers(Connection owner, GridConfig config) throws SQLException {
+    /** Since {@link #install}, the grid may have got new maps, and the members another role. */
+    static void afterMigration(Connection owner, GridConfig config) throws SQLException {
+        if (Queries.holds(owner, "SELECT to_regproc('throughline.adopt_routes') IS NOT NULL")) {
+            refuseEarlierCommands(owner);
+            grantToMembers(owner, config);
+        }
+    }
+
+    private static void refuseEarlierCommands(Connection owner) throws SQLException {
+        for (String name : OwnedGrid.mapSchemas(owner)) {
+            String schema = TableShape.quoted(name);
+            if (!Queries.holds(owner, REFUSES_EARLIER_COMMANDS, schema)) {
+                Queries.execute(owner, SqlFiles.script("routes/earlier_commands.sql", Map.of("schema", schema)));
+            }
+        }
+    }
+
+    private static void grantToMembers(Connection owner, GridConfig config) throws SQLException {
         String member = TableShape.quoted(config.database().credentials().user());
         if (Queries.holds(
                 owner,

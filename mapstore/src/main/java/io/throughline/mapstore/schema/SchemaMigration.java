@@ -175,7 +175,7 @@ public final class SchemaMigration {
                             createTriggers(sessions, shard).forEach(reason -> refusals.add(shard + ": " + reason)));
             config.shardNames()
                     .forEach(shard -> sessions.run(
-                            shard, "granting to the members", owner -> RoutesSetup.grantToMembers(owner, config)));
+                            shard, "preparing for moves", owner -> RoutesSetup.afterMigration(owner, config)));
             sessions.onEach("granting to the grid's users", this::grantToUsers);
         } else {
             config.shards().forEach(shard -> describe(sessions, shard, dryRun));

@@ -17,6 +17,7 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
 import io.throughline.mapstore.schema.RoutesSetup;
 import io.throughline.mapstore.schema.SchemaCheck;
+import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class EnablingTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String UPGRADE = "upgrade this program to Throughline 0.3.0";
     private static final String MEMBER_SESSIONS =
             "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'throughline member'";
 
@@ -78,6 +80,34 @@ class EnablingTest {
                         "shard-2",
                         "SELECT has_function_privilege('throughline', 'throughline.adopt_routes(uuid)', 'EXECUTE')"))
                 .containsExactly("t");
+    }
+
+    /** The queries are those of the exports of 0.1.0 and 0.2.0. */
+    @Test
+    void earlier_commands_cannot_read_a_map_whatever_their_file_says(GridDatabase database) throws Exception {
+        String yaml = database.yaml(database.hosts()) + "maps: {kv: {value-format: text}%s}\n";
+        GridConfig config = database.config(yaml.formatted(""));
+        SchemaMigration.migrate(config);
+        Node primary = database.shards().shard("shard-1").primary();
+        try (Connection connection = session(config, primary, "throughline grid");
+                Statement command = connection.createStatement()) {
+            String rows = "SELECT key, value FROM kv.entries WHERE value IS NOT NULL ORDER BY key";
+            command.execute(rows);
+
+            enable(database).apply();
+            assertThatThrownBy(() -> command.execute(rows)).hasMessageContaining(UPGRADE);
+            SchemaMigration.migrate(database.config(yaml.formatted(", later: {value-format: text}")));
+            assertThatThrownBy(() -> command.execute(rows.replace("kv", "later")))
+                    .hasMessageContaining(UPGRADE);
+
+            command.execute("SET application_name = proxy");
+            command.execute(rows);
+            for (String query : List.of(
+                    "SELECT key FROM kv.entries TABLESAMPLE SYSTEM (100.0) ORDER BY key",
+                    "COPY (" + rows + ") TO STDOUT (FORMAT binary)")) {
+                assertThatThrownBy(() -> command.execute(query)).hasMessageContaining(UPGRADE);
+            }
+        }
     }
 
     @Test

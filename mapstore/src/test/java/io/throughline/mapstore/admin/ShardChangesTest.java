@@ -23,6 +23,7 @@ import io.throughline.mapstore.grants.UserRight;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.move.MoveOptions;
 import io.throughline.mapstore.move.Mover;
+import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.io.IOException;
@@ -173,16 +174,20 @@ class ShardChangesTest {
         GridConfig config = create(first);
         String user = "Sho\"p, " + name;
         Secret password = new Secret(UUID.randomUUID().toString());
-        ShardConnections client = new ShardConnections(
-                name, new Credentials(user, password), config.connections(), "throughline resilient client");
+        ShardConnections client =
+                new ShardConnections(name, new Credentials(user, password), config.connections(), "renamed by a proxy");
         new GridUsers(config, shard -> dba)
                 .add(user, password, List.of(UserRight.on(Right.WRITE, "kv"), UserRight.of(Right.MONITOR)));
-        try (Connection session = client.primaryOf(shard("one", first)).getConnection()) {
+        try (Connection session = client.primaryOf(shard("one", first)).getConnection();
+                Connection otherProgram = client.primaryOf(shard("one", first)).getConnection();
+                Statement statement = session.createStatement()) {
+            statement.execute("SELECT pg_advisory_lock_shared(" + RoutesTable.CLIENT_LOCK + ")");
             assertThatThrownBy(changes(config).enable(false)::apply)
                     .hasMessageContaining("GRANT pg_signal_backend TO \"dba\"");
             first.execute(name, "GRANT pg_signal_backend TO dba");
             changes(config).enable(false).apply();
             assertThat(session.isValid(60)).isFalse();
+            assertThat(otherProgram.isValid(60)).isTrue();
         }
         assertThatThrownBy(add(config, "two", second)::apply)
                 .hasMessageContainingAll("needs a superuser", "CREATE ROLE", "\\password");

@@ -37,8 +37,11 @@ class ClientRoutesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String SOURCE = "shard-1";
     private static final String RECEIVER = "shard-2";
+
+    /** A proxy may replace a session's name, so {@code shards enable} must find it by this lock. */
     private static final String SESSIONS =
-            " FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'throughline resilient client'";
+            " FROM pg_stat_activity JOIN pg_locks USING (pid) WHERE datname = current_database() AND (classid, objid) = ("
+                    + RoutesTable.CLIENT_LOCK + ")";
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private GridDatabase database;
