@@ -162,6 +162,9 @@ class ShardsCommandTest {
             change("rebalance");
             change("drain east");
             change("drain shard-1");
+            first.execute("throughline", "UPDATE throughline.routes SET version = version - 1");
+            assertThat(grid("shards", ExitCode.FAILED).err()).contains("shard-1 was restored");
+            first.execute("throughline", "UPDATE throughline.routes SET version = version + 1");
             change("remove shard-1");
             first.stop();
 

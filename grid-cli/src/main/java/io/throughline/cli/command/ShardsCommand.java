@@ -21,10 +21,9 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.move.MoveException;
 import io.throughline.mapstore.move.ShardSize;
 import io.throughline.mapstore.routing.Placement;
+import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -118,18 +117,41 @@ final class ShardsCommand implements Callable<Integer> {
     /** Connects to every shard, because each connection checks that the file describes this grid. */
     private static Placement placement(GridConfig config) {
         NodeConnections connections = NodeConnections.of(config);
-        List<Placement> found = new ArrayList<>();
+        Placement newest = config.shards().stream()
+                .map(shard -> ask(connections, shard, primary -> KnownRoutes.on(primary, config)))
+                .max(Comparator.comparingLong(Placement::version))
+                .orElseThrow();
+        // The first answers may be older than a move that has happened meanwhile.
         for (ShardConfig shard : config.shards()) {
-            try (Connection primary = connections.primary(shard, ANSWER_SECONDS)) {
-                found.add(KnownRoutes.on(primary, config));
-            } catch (SQLException e) {
+            if (newest.isEnabled() && ask(connections, shard, primary -> isRestored(primary, shard, newest))) {
                 throw new CommandFailed(
                         ExitCode.FAILED,
-                        shard.name() + " cannot be read: " + Sentence.of(ServerErrors.explain(e))
-                                + " './grid status' shows its servers.",
-                        e);
+                        shard.name()
+                                + " was restored from before a move. Restore it to a later time, or see docs/operations/backup.md.");
             }
         }
-        return Collections.max(found, Comparator.comparingLong(Placement::version));
+        return newest;
+    }
+
+    private static boolean isRestored(Connection primary, ShardConfig shard, Placement newest) throws SQLException {
+        Placement prepared = RoutesTable.readPrepared(primary).orElse(null);
+        return newest.findsRestored(
+                shard.name(), RoutesTable.read(primary).map(Placement::version).orElse(0L), prepared);
+    }
+
+    private interface Question<T> {
+        T to(Connection primary) throws SQLException;
+    }
+
+    private static <T> T ask(NodeConnections connections, ShardConfig shard, Question<T> question) {
+        try (Connection primary = connections.primary(shard, ANSWER_SECONDS)) {
+            return question.to(primary);
+        } catch (SQLException e) {
+            throw new CommandFailed(
+                    ExitCode.FAILED,
+                    shard.name() + " cannot be read: " + Sentence.of(ServerErrors.explain(e))
+                            + " './grid status' shows its servers.",
+                    e);
+        }
     }
 }
