@@ -4,6 +4,7 @@ import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * never goes back. Each number that nobody got needs an increment with an unknown outcome, or a repetition that limits.md allows.
  */
 final class HotCounter {
+
+    /**
+     * In Hazelcast 5.7.0, both OnMemberLeftTask and the periodic scan of InvocationMonitor notice that a call's target is gone. If both run
+     * before the first retry, each sends the call to the new owner.
+     */
+    private static final int MOST_REPETITIONS = 2;
 
     private final HotHistory history;
     private final List<Operation> observers;
@@ -90,7 +97,9 @@ final class HotCounter {
     private Optional<Finding> tooHigh() {
         long[] spare = Stream.concat(
                         increments.stream().filter(each -> each.outcome() == AnswerKind.UNKNOWN),
-                        increments.stream().filter(this::mayRunTwice))
+                        increments.stream()
+                                .filter(this::mayBeRepeated)
+                                .flatMap(each -> Collections.nCopies(MOST_REPETITIONS, each).stream()))
                 .mapToLong(Operation::invoked)
                 .sorted()
                 .toArray();
@@ -119,7 +128,7 @@ final class HotCounter {
     }
 
     /** Hazelcast repeats only a member's own call, and only if its target is gone. */
-    private boolean mayRunTwice(Operation increment) {
+    private boolean mayBeRepeated(Operation increment) {
         return increment.kind() == ClientKind.EMBEDDED
                 && history.circumstances().memberLost().test(increment);
     }

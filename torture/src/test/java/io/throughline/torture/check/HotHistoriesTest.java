@@ -33,6 +33,8 @@ final class HotHistoriesTest {
             e1 inc 2 0..5 moved                                            | 2 | EXTRA_INCREMENT
             p1 inc 2 100..105 moved                                        | 2 | EXTRA_INCREMENT
             e1 inc 2 100..105 moved                                        | 2 |
+            e1 inc 5 100..105 moved; e1 inc 4 100..105 moved               | 5 |
+            e1 inc 4 100..105 moved                                        | 4 | EXTRA_INCREMENT
             p1 inc 1 0..5; p2 inc 1 6..7 cut                               | 1 |
             p1 inc 1 0..5; p2 inc 1 6000..6001 cut                         | 1 | STALE_READ
             p1 inc 2 0..5; p1 inc 1 0..5                                   | 2 | OVERTAKEN_WRITE
