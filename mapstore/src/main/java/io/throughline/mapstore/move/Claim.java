@@ -175,7 +175,8 @@ public final class Claim implements AutoCloseable {
         placement = newest;
     }
 
-    private static boolean lags(Session session, Placement newest) throws SQLException {
+    /** Tells whether a shard has yet to adopt the newest routes, and refuses one that cannot. */
+    static boolean lags(Session session, Placement newest) throws SQLException {
         Placement prepared = session.call(RoutesTable::readPrepared).orElse(null);
         Placement own = Sessions.routesOf(session);
         if (own.id().equals(newest.id())) {

@@ -93,6 +93,10 @@ public final class Mover {
     private static MovePlan plan(Sessions sessions, BiFunction<Placement, Balance, List<String>> goal)
             throws SQLException {
         Placement placement = sessions.discover();
+        for (Session session : sessions.all()) {
+            // A plan must not count the old rows of a restored shard.
+            Claim.lags(session, placement);
+        }
         List<String> shards = placement.shardMap().shards();
         PartitionSizes sizes = new PartitionSizes(sessions, placement.shardMap());
         List<String> now = PartitionSizes.ownersIn(placement.shardMap());

@@ -390,7 +390,8 @@ class MoverTest {
         database.execute(
                 receiver,
                 "CREATE TABLE kv.saved AS TABLE throughline.routes; UPDATE throughline.routes SET version = 1, id = gen_random_uuid()");
-        assertThatThrownBy(() -> grid.drain(source))
+        assertThatThrownBy(grid.mover()::planRebalance).hasMessageContaining("restored from before a move");
+        assertThatThrownBy(grid.mover()::cancel)
                 .hasMessageContainingAll(receiver + " has version 1", "restored from before a move");
         database.execute(receiver, "DELETE FROM throughline.routes; INSERT INTO throughline.routes TABLE kv.saved");
     }
