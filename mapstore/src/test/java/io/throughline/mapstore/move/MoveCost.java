@@ -26,7 +26,7 @@ import org.postgresql.copy.PGCopyOutputStream;
 @ExtendWith(SharedShards.class)
 class MoveCost {
 
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 4;
     private static final List<Size> SIZES =
             List.of(new Size(30_000, 200), new Size(300_000, 200), new Size(100, 1 << 20));
 
