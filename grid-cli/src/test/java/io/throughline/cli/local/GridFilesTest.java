@@ -60,13 +60,21 @@ class GridFilesTest {
         Files.writeString(
                 settings, ShardsText.withShard(ShardsText.withResharding(Files.readString(settings)), elsewhere));
         start(5801);
-        assertThat(read().resharding()).isTrue();
+        // The command up of 0.2.0 would drop the key if it stood between the marks.
+        assertThat(Files.readString(settings)).containsSubsequence("From here on it is yours", "resharding: true");
         assertThat(read().shards())
                 .containsExactly(new ShardConfig("shard-1", List.of(new HostAndPort("127.0.0.1", 5801))), elsewhere);
 
         Files.writeString(settings, ShardsText.withoutShard(Files.readString(settings), "shard-1"));
         start(5801);
         assertThat(read().shards()).containsExactly(elsewhere);
+    }
+
+    @Test
+    void the_key_resharding_also_stays_between_the_marks() throws IOException {
+        Files.writeString(settings, Files.readString(settings).replace("\nshards:", "\nresharding: true\nshards:"));
+        start(5801);
+        assertThat(read().resharding()).isTrue();
     }
 
     private GridConfig read() {

@@ -60,19 +60,21 @@ public record MapsText(String yaml) {
 
     /** Sets a key of the top level. A new key goes beside the user's own, because {@code ./grid up} rewrites the other lines. */
     MapsText withSetting(String key, String value) {
-        return withSetting(key, value, "undeclared-maps");
-    }
-
-    MapsText withSetting(String key, String value, String nextKey) {
         Node root = root();
         Node stated = entry(root, key).map(NodeTuple::getValueNode).orElse(null);
         if (stated != null) {
             return withInPlaceOf(stated, value);
         }
         String line = key + ": " + value;
-        return entry(root, nextKey)
+        return entry(root, "undeclared-maps")
                 .or(this::section)
-                .map(next -> withBefore(root, next, line))
+                // A line before the neighbour would part it from its comment.
+                .map(neighbour -> ((MappingNode) root).getFlowStyle() == FlowStyle.FLOW
+                        ? withBefore(root, neighbour, line)
+                        : new MapsText(withLineAfter(
+                                lastValueIn(neighbour.getValueNode()),
+                                neighbour.getKeyNode().getStartMark().getColumn(),
+                                line)))
                 .orElseGet(() -> new MapsText(yaml + "\n" + line + "\n"));
     }
 

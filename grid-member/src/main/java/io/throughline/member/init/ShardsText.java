@@ -20,10 +20,7 @@ public final class ShardsText {
         Map<Object, Object> wanted = DropIn.settingsOf(yaml);
         wanted.put("resharding", true);
         return MapsText.edit(
-                yaml,
-                wanted,
-                text -> text.withSetting("resharding", "true", SHARDS).yaml(),
-                "Add 'resharding: true'");
+                yaml, wanted, text -> text.withSetting("resharding", "true").yaml(), "Add 'resharding: true'");
     }
 
     /** A shard that the file has already keeps its hosts. */

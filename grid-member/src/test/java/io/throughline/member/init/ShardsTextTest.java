@@ -28,6 +28,7 @@ class ShardsTextTest {
         assertThat(ShardsText.withoutShard(yaml, "b"))
                 .contains("a:1", "# our maps")
                 .doesNotContain("b:");
+        assertThat(ShardsText.withResharding(yaml)).containsPattern("# our maps\\Rmaps:");
         assertThat(ShardsText.withResharding(yaml).split("resharding: true\\R", -1))
                 .hasSize(2)
                 .satisfies(parts -> assertThat(String.join("", parts)).isEqualTo(yaml));
