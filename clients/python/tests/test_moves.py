@@ -11,6 +11,7 @@ import throughline
 import yaml
 from conftest import changed_settings, fresh_key
 from movable_shards import DATABASE, RECEIVER, SESSIONS, SOURCE, MovableShards
+from throughline import server
 
 
 @pytest.fixture(scope="module")
@@ -53,6 +54,15 @@ def wait_for_failure(call, cause):
 
 def owner(client):
     return client._fallbacks._shards.of(client._settings.maps["kv"], 0).name
+
+
+def test_a_session_that_a_proxy_has_renamed_is_not_taken_for_an_earlier_release(connect, database, monkeypatch):
+    conninfo = server.make_conninfo
+    monkeypatch.setattr(server, "make_conninfo", lambda base, **given: conninfo(base, **{**given, "application_name": "proxy"}))
+    database.enable()
+
+    assert connect().map("kv").put_if_absent(fresh_key(), "value").applied
+    assert database.sql[SOURCE].execute(f"SELECT DISTINCT application_name {SESSIONS}").fetchall() == [("proxy",)]
 
 
 def test_no_call_fails_while_sessions_are_ended_and_partitions_move(connect, database):

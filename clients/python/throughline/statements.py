@@ -31,12 +31,14 @@ from throughline.table_statements import TableStatements
 # before its commit. With row_security off, a statement that a policy would filter fails instead of missing rows in silence. The
 # guards around a write need a new snapshot for each statement, whatever isolation level the role or the database prefers.
 # "shards enable" finds this session by the advisory lock (CLIENT_LOCK in RoutesTable.java).
+# Without follows_routes, sql/routes/earlier_commands.sql could take the session for one of an earlier release.
 # The last four settings are for users' tables, and SessionSettings.java explains them.
 SESSION = """
 SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
 FROM (VALUES ('tcp_keepalives_idle', 5), ('tcp_keepalives_interval', 1), ('tcp_keepalives_count', 5),
              ('tcp_user_timeout', 10000)) AS session (name, own)
 UNION ALL SELECT pg_advisory_lock_shared(1953002095, 1668050548)::text
+UNION ALL SELECT set_config('throughline.follows_routes', 'on', false)
 UNION ALL SELECT set_config('client_min_messages', 'warning', false)
 UNION ALL SELECT set_config('row_security', 'off', false)
 UNION ALL SELECT set_config('default_transaction_isolation', 'read committed', false)

@@ -25,9 +25,13 @@ public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) 
     /** The name in a row that is no shard. It keeps earlier releases from starting, and they show it in their error. */
     public static final String PLAIN_NOTICE = "(this grid has plain maps, so it needs Throughline 0.3.0 or later)";
 
+    /** As {@link #PLAIN_NOTICE}, after {@code shards enable}. */
+    public static final String MOVES_NOTICE =
+            "(upgrade this program to Throughline 0.3.0 or later, because the rows of this grid can move between shards)";
+
     private static final String QUERY =
-            "SELECT shard, partition_count, partitions FROM throughline.shard_map WHERE shard <> '" + PLAIN_NOTICE
-                    + "' ORDER BY shard COLLATE \"C\"";
+            "SELECT shard, partition_count, partitions FROM throughline.shard_map WHERE shard NOT IN ('" + PLAIN_NOTICE
+                    + "', '" + MOVES_NOTICE + "') ORDER BY shard COLLATE \"C\"";
 
     /** @throws SQLException also if the table does not give each partition to exactly one shard */
     public static Routes read(Connection connection, GridConfig config) throws SQLException {

@@ -3,6 +3,7 @@ package io.throughline.mapstore.schema;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.routing.Placement;
+import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,6 +34,11 @@ public final class RoutesSetup {
                 owner,
                 "UPDATE throughline.grid SET shard = ?, made_at = coalesce(made_at, now()) RETURNING shard",
                 shard + RoutesTable.UPGRADE_NOTICE);
+        Queries.column(
+                owner,
+                "INSERT INTO throughline.shard_map VALUES (?, ?::integer, '{}') ON CONFLICT DO NOTHING RETURNING shard",
+                Routes.MOVES_NOTICE,
+                String.valueOf(config.partitions()));
     }
 
     /** Since {@link #install}, the grid may have got new maps, and the members another role. */

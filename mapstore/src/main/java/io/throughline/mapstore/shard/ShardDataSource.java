@@ -25,6 +25,7 @@ final class ShardDataSource implements ConnectionSource {
      *
      * <p>With row_security off, a statement that a policy would filter fails instead of missing rows in silence. The guards around a
      * write need a new snapshot for each statement, whatever isolation level the role or the database prefers.
+     * Without follows_routes, sql/routes/earlier_commands.sql could take the session for one of an earlier release.
      */
     private static final String SESSION = """
             SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
@@ -32,7 +33,7 @@ final class ShardDataSource implements ConnectionSource {
                          ('tcp_user_timeout', 10000)) AS session (name, own)
             UNION ALL SELECT set_config(name, own, false)
             FROM (VALUES ('client_min_messages', 'warning'), ('plan_cache_mode', 'force_generic_plan'),
-                         ('enable_seqscan', 'off'), ('jit', 'off'), ('row_security', 'off'),
+                         ('enable_seqscan', 'off'), ('jit', 'off'), ('row_security', 'off'), ('throughline.follows_routes', 'on'),
                          ('default_transaction_isolation', 'read committed')) AS session (name, own)""";
 
     private final PGSimpleDataSource driver;

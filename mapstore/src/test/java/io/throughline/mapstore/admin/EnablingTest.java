@@ -91,6 +91,7 @@ class EnablingTest {
         Node primary = database.shards().shard("shard-1").primary();
         try (Connection connection = session(config, primary, "throughline grid");
                 Statement command = connection.createStatement()) {
+            command.execute("RESET throughline.follows_routes");
             String rows = "SELECT key, value FROM kv.entries WHERE value IS NOT NULL ORDER BY key";
             command.execute(rows);
 
@@ -106,6 +107,38 @@ class EnablingTest {
                     "SELECT key FROM kv.entries TABLESAMPLE SYSTEM (100.0) ORDER BY key",
                     "COPY (" + rows + ") TO STDOUT (FORMAT binary)")) {
                 assertThatThrownBy(() -> command.execute(query)).hasMessageContaining(UPGRADE);
+            }
+        }
+    }
+
+    @Test
+    void an_earlier_client_gets_the_reason_even_if_a_proxy_has_hidden_its_session(GridDatabase database)
+            throws Exception {
+        GridConfig config = Throughline.migrate(database.settings(), null);
+        String read = "SELECT value FROM kv.entries WHERE key = 'a'";
+        String common = "SET lock_timeout = '100ms'; SET client_min_messages = warning; ";
+        try (Connection ofOtherRole = database.connect("shard-1");
+                Statement earlier = ofOtherRole.createStatement()) {
+            earlier.execute(common + """
+                    SET application_name = proxy; SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 1;
+                    SET tcp_keepalives_count = 5; SET tcp_user_timeout = 10000""");
+            earlier.execute("PREPARE get AS " + read + "; EXECUTE get");
+
+            enable(database).apply();
+            assertThatThrownBy(() -> earlier.execute("EXECUTE get")).hasMessageContaining(UPGRADE);
+        }
+        // A starting client shows these names if they differ from those in its file.
+        assertThat(database.query("shard-1", "SELECT shard FROM throughline.shard_map"))
+                .anyMatch(name -> name.contains(UPGRADE));
+
+        try (Connection current =
+                        session(config, database.shards().shard("shard-1").primary(), "proxy");
+                Connection otherProgram = database.connect("shard-1")) {
+            for (Connection welcome : List.of(current, otherProgram)) {
+                try (Statement statement = welcome.createStatement()) {
+                    statement.execute(common + "SET application_name = proxy");
+                    assertThat(statement.execute(read)).isTrue();
+                }
             }
         }
     }
