@@ -25,6 +25,8 @@ final class AdministratorSessions implements AutoCloseable {
     /** The database is missing, pg_hba.conf has no line for it, or the role may not connect to it. */
     private static final Set<String> ANOTHER_DATABASE_MAY_WORK = Set.of("3D000", "28000", "42501");
 
+    private static final String HAS_DATABASE = "SELECT EXISTS (SELECT FROM pg_database WHERE datname = ?)";
+
     private final GridConfig config;
     private final ShardConfig shard;
     private final Administrator administrator;
@@ -114,6 +116,14 @@ final class AdministratorSessions implements AutoCloseable {
 
     /** Opens one more connection, which the caller closes. */
     Connection logIn(HostAndPort host, String database) throws SQLException {
+        // PgBouncer hides the SQLState of a failed login, and can refuse further ones for server_login_retry.
+        if (primaries.contains(host)
+                && !on(
+                        host,
+                        "looking for the database",
+                        connection -> Queries.holds(connection, HAS_DATABASE, database))) {
+            throw new SQLException("database \"" + database + "\" does not exist", "3D000");
+        }
         return source(host, database).getConnection();
     }
 

@@ -31,6 +31,9 @@ final class GridTables {
 
     private static final String READ_IDENTITY = "SELECT grid_id, shard, made_at IS NOT NULL FROM throughline.grid";
 
+    private static final String LACKS_NOTICE =
+            "SELECT EXISTS (SELECT FROM throughline.grid WHERE strpos(shard, ?) = 0)";
+
     // Both tables or neither. The index on grid lets one row in: whoever comes second waits for the first to commit,
     // and
     // then writes nothing.
@@ -60,11 +63,25 @@ final class GridTables {
         try (Statement statement = connection.createStatement()) {
             // In this order, a version that is adopted meanwhile is seen at least once.
             Placement prepared = RoutesTable.readPrepared(connection).orElse(null);
-            return new GridRecord(
+            GridRecord record = new GridRecord(
                     identity(statement),
                     Routes.readRows(connection),
                     RoutesTable.read(connection).orElse(null),
                     prepared);
+            if (record.routes() != null) {
+                refuseLeftOverRoutes(connection);
+            }
+            return record;
+        }
+    }
+
+    /** The routes and the notice are committed together, but {@code pg_restore --clean} keeps the tables that its dump lacks. */
+    private static void refuseLeftOverRoutes(Connection connection) throws SQLException {
+        if (Queries.holds(connection, LACKS_NOTICE, RoutesTable.UPGRADE_NOTICE)) {
+            throw new SQLException(
+                    "a dump from before 'shards enable' was restored over this database, so throughline.routes does not describe its rows."
+                            + " Restore the dump into an empty database (docs/operations/backup.md)",
+                    "XX001");
         }
     }
 

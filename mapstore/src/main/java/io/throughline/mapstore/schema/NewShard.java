@@ -95,7 +95,8 @@ public final class NewShard {
         try (AdministratorSessions servers = AdministratorSessions.open(alone, shard, administrator)) {
             DataSource source =
                     servers.source(servers.primary(), alone.database().name());
-            try (Connection database = source.getConnection()) {
+            try (Connection database =
+                    servers.logIn(servers.primary(), alone.database().name())) {
                 occupant(database).ifPresent(obstacles::add);
                 obstacles.addAll(new ForeignSchemas(alone).on(database));
                 if (!subscribersReady) {

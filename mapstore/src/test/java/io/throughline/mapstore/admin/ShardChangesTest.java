@@ -19,6 +19,7 @@ import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.direct.DirectGrid;
 import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.fixture.OneServerGrid;
+import io.throughline.mapstore.fixture.PgBouncer;
 import io.throughline.mapstore.grants.UserRight;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.move.MoveOptions;
@@ -35,6 +36,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -245,6 +247,33 @@ class ShardChangesTest {
                 .asString()
                 .contains("missing: 0,1,2,");
         assertThat(shardsAtStart(config)).containsExactly("one", "two");
+    }
+
+    @Test
+    void a_dump_from_before_enable_is_refused_if_it_was_restored_over_the_routes() throws Exception {
+        GridConfig config = create(first);
+        run(first, "pg_dump", "--dbname=" + name, "--clean");
+        changes(config).enable(false).apply();
+        run(first, "psql", "--dbname=" + name);
+
+        assertThatThrownBy(() -> shardsAtStart(config)).hasMessageContaining("into an empty database");
+        assertThat(findings(config)).contains("into an empty database");
+    }
+
+    @Test
+    void a_new_shard_gets_its_database_through_a_pooler() throws Exception {
+        GridConfig config = create(first);
+        changes(config).enable(false).apply();
+        String password = first.password();
+        try (PgBouncer pooler = PgBouncer.start(
+                second.port(),
+                Map.of("dba", password, name, password, name + "_owner", password),
+                "pool_mode = session")) {
+            ShardConfig two = new ShardConfig("two", List.of(HostAndPort.parse(pooler.address())));
+            changes(config).add(two, () -> new Secret(""), false).apply();
+
+            assertThat(CurrentShards.of(config).shardNames()).containsExactly("one", "two");
+        }
     }
 
     private void dump(HandMadeServer server) throws Exception {
