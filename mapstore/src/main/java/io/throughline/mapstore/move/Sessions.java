@@ -88,7 +88,9 @@ final class Sessions implements AutoCloseable {
     static Placement routesOf(Session session) throws SQLException {
         return session.call(RoutesTable::read)
                 .orElseThrow(() -> new SQLException(
-                        session.shard() + " has no routes. Run 'shards enable' first", Retries.LASTING));
+                        session.shard()
+                                + " has no routes. Run 'shards enable' first. If that has run, the shard was restored from before it (docs/operations/backup.md)",
+                        Retries.LASTING));
     }
 
     void requireOneGrid() throws SQLException {

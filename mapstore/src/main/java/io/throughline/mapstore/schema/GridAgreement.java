@@ -178,7 +178,9 @@ final class GridAgreement {
             refusals.add("throughline.shard_map names the shards " + partitions.keySet() + ", but " + config.file()
                     + " names "
                     + new TreeSet<>(config.shardNames())
-                    + ". Only './grid shards' adds and removes shards: name the same ones in that file");
+                    + (config.resharding()
+                            ? ". If 'shards enable' has run, as that file says, the shard was restored from before a move. See docs/operations/backup.md"
+                            : ". Only './grid shards' adds and removes shards: name the same ones in that file"));
             return Optional.empty();
         }
         try {

@@ -43,6 +43,7 @@ class GridAgreementTest {
     private static final List<ShardMapRow> FOUR = List.of(row("a", 4, 0, 2), row("b", 4, 1, 3));
 
     private final Map<String, GridRecord> records = new HashMap<>();
+    private boolean resharding;
 
     @Test
     void shards_that_say_the_same_are_a_grid() {
@@ -107,6 +108,10 @@ class GridAgreementTest {
         assertThat(refusalsOfCheck(4, "a"))
                 .containsExactly(
                         "throughline.shard_map names the shards [a, b], but grid.yaml names [a]. Only './grid shards' adds and removes shards: name the same ones in that file");
+
+        // With the old shards in its file, an export would lack the rows that have moved.
+        resharding = true;
+        assertThat(refusalsOfCheck(4, "a")).singleElement().asString().contains("restored from before a move");
     }
 
     @Test
@@ -227,7 +232,7 @@ class GridAgreementTest {
         return refusals.reasons();
     }
 
-    private static GridConfig config(int partitions, String... shards) {
+    private GridConfig config(int partitions, String... shards) {
         List<ShardConfig> shardConfigs = new ArrayList<>();
         IntStream.range(0, shards.length)
                 .forEach(index ->
@@ -255,6 +260,6 @@ class GridAgreementTest {
                 List.of(),
                 MapPatterns.NONE,
                 null,
-                false);
+                resharding);
     }
 }
