@@ -68,11 +68,12 @@ public record MapsText(String yaml) {
         String line = key + ": " + value;
         return entry(root, "undeclared-maps")
                 .or(this::section)
-                // A line before the neighbour would part it from its comment.
+                // A line before the neighbour parts it from its comment, but an alias hides where a block ends.
                 .map(neighbour -> ((MappingNode) root).getFlowStyle() == FlowStyle.FLOW
+                                || !(neighbour.getValueNode() instanceof ScalarNode)
                         ? withBefore(root, neighbour, line)
                         : new MapsText(withLineAfter(
-                                lastValueIn(neighbour.getValueNode()),
+                                neighbour.getValueNode(),
                                 neighbour.getKeyNode().getStartMark().getColumn(),
                                 line)))
                 .orElseGet(() -> new MapsText(yaml + "\n" + line + "\n"));
