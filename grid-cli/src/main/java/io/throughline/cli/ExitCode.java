@@ -13,6 +13,7 @@ public enum ExitCode {
     FAILED(6, "A part of the grid did not start, or something else failed, such as a file, a port or a disk."),
     BAD_INPUT(7, "The input file is malformed, or has an entry that the grid refuses. The message names the line."),
     BUSY(8, "Another ./grid process has locked this folder."),
+    RATE_MISSED(9, "With 'load --require-rate', the grid did not hold the rate, or an operation failed."),
     DEFECT(70, "./grid hit a bug or ran out of memory."),
     INTERRUPTED(130, "Ctrl-C ended the command. An import or export says how to resume."),
     READER_GONE(141, "The program that was reading an export exited early, as head does.");

@@ -75,9 +75,7 @@ public final class ConnectOptions {
         if (!connect.isEmpty() && file.isPresent()) {
             return connected(GridClients.CLUSTER, grid.caller().config(file.get()));
         }
-        GridSource source = file.isPresent()
-                ? grid.folder().sourceWithoutConfig()
-                : grid.folder().source();
+        GridSource source = source();
         GridConfig config = grid.caller().config(file.orElse(source.throughlineYaml()));
         if (!connect.isEmpty()) {
             return connected(source.cluster(), config);
@@ -92,6 +90,23 @@ public final class ConnectOptions {
                 health,
                 config,
                 client);
+    }
+
+    /** @throws CommandFailed unless the grid is one that {@code ./grid up} has started, because only its processes are known */
+    void requireLocalGrid() {
+        if (!connect.isEmpty() || source().supervision().isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--freeze-member works only on a grid that './grid up' has started on this machine. Name its folder"
+                            + " with --dir, and leave out --connect. On another grid, stop a member yourself with"
+                            + " 'kill -STOP' while the load runs.");
+        }
+    }
+
+    private GridSource source() {
+        return grid.folder().config().filter(Files::isRegularFile).isPresent()
+                ? grid.folder().sourceWithoutConfig()
+                : grid.folder().source();
     }
 
     /** @throws CommandFailed if a user was named whose puts would all be denied */

@@ -39,12 +39,15 @@ import picocli.CommandLine.Spec;
             "  ./grid load                             2,500 puts/s and 2,500 gets/s for a minute",
             "  ./grid load --rate 500 --duration 10m --hot 100:0.5",
             "  ./grid load --map orders                load another map, with keys and values of its formats",
-            "  ./grid load --client resilient          use the resilient map; try stopping a member",
+            "  ./grid load --client resilient          use the resilient map",
+            "  ./grid load --client resilient --freeze-member --require-rate",
+            "                                          fail unless it holds the rate with a frozen member",
             "  ./grid load --find-max                  find the highest rate without a growing backlog",
             "  ./grid load --config /etc/throughline   load a grid on servers",
             "",
             "The exit code is 0 if all checks pass, 1 if an acknowledged write is missing or stale or a"
-                    + " get was stale, and 6 if too little could be checked."
+                    + " get was stale, and 6 if too little could be checked. Failed operations and a missed rate"
+                    + " change it only with --require-rate, which makes it 9."
         })
 public final class LoadCommand implements GridCommand, Callable<Integer> {
 
@@ -66,6 +69,9 @@ public final class LoadCommand implements GridCommand, Callable<Integer> {
     @Override
     public Integer call() {
         LoadPlan plan = options.plan();
+        if (plan.freezeMember()) {
+            connect.requireLocalGrid();
+        }
         try (GridUnderLoad grid = connect.grid()) {
             return load(plan, grid);
         }
@@ -81,7 +87,7 @@ public final class LoadCommand implements GridCommand, Callable<Integer> {
                 stop -> {
                     LoadReport report = new LoadRun(plan, grid, map, names, progress, stop::isMade).run();
                     print(report);
-                    return report.proof().conclusion().exitCode();
+                    return report.exitCode(options.requiresRate());
                 },
                 "The load was interrupted before the proof.");
     }

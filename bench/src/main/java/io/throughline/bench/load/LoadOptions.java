@@ -105,6 +105,18 @@ public final class LoadOptions {
     private @Nullable Long seed;
 
     @Option(
+            names = "--freeze-member",
+            description = "Freeze one member with SIGSTOP in the middle of the load, for 20 s or a third of"
+                    + " --duration, whichever is shorter. The report then shows the load before, during and"
+                    + " after. This needs a grid that './grid up' has started.")
+    private boolean freezeMember;
+
+    @Option(
+            names = "--require-rate",
+            description = "Exit with 9 if an operation fails or the grid does not hold the rate.")
+    private boolean requireRate;
+
+    @Option(
             names = "--find-max",
             description = "Find the highest rate that the grid sustains, and then run it for --duration. The"
                     + " search starts at --rate, doubles it, and then bisects.")
@@ -131,6 +143,7 @@ public final class LoadOptions {
         require(recentShare >= 0 && recentShare <= 1, "--recent-share is 0 to 1");
         require(keys >= 1 && keys <= KeyNames.MAX_KEYS, "--keys is 1 to " + KeyNames.MAX_KEYS);
         require(inFlight >= 1, "--in-flight is 1 or more");
+        require(!(freezeMember && findMax), "--freeze-member needs a fixed rate, so leave out --find-max");
         try {
             HotKeys hotKeys = hot == null ? HotKeys.NONE : HotKeys.parse(hot);
             require(hotKeys.keys() < keys, "--hot names fewer keys than --keys");
@@ -149,11 +162,16 @@ public final class LoadOptions {
                     dataset,
                     TimeSpan.parse(warmUp).duration(),
                     findMax,
+                    freezeMember,
                     step.duration(),
                     TimeSpan.parse(patience).duration());
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    boolean requiresRate() {
+        return requireRate;
     }
 
     /** @throws CommandFailed if the grid has no such map, or it doesn't take such values */

@@ -8,11 +8,13 @@ import io.throughline.bench.load.generator.ReadChecks;
 import io.throughline.bench.load.grid.GridConnection;
 import io.throughline.bench.load.grid.GridUnderLoad;
 import io.throughline.bench.load.grid.LoadedKeys;
+import io.throughline.bench.load.grid.MemberFreezer;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.proof.NotProvenException;
 import io.throughline.bench.load.proof.RowsProof;
 import io.throughline.bench.load.proof.ShardResult;
+import io.throughline.bench.load.report.DirectShare;
 import io.throughline.bench.load.report.LoadReport;
 import io.throughline.bench.load.report.MemoryShare;
 import io.throughline.bench.load.report.Progress;
@@ -21,7 +23,9 @@ import io.throughline.bench.load.report.StepResult;
 import io.throughline.mapstore.config.GridMapConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The load, and then the proof. The clients are closed in between, so that nothing is written any more while rows are
@@ -74,11 +78,17 @@ final class LoadRun {
             steps.addAll(
                     plan.findMax()
                             ? new HighestRate(plan, runner, progress).search()
-                            : List.of(runner.run(plan.shape())));
+                            : List.of(runner.run(plan.shape(), freeze())));
             loaded.sample();
         }
         progress.say("The load is over; comparing what was acknowledged with the rows…");
         return report(load, loaded, proof(load, partitions));
+    }
+
+    private @Nullable Freeze freeze() {
+        return plan.freezeMember()
+                ? new Freeze(MemberFreezer.ofYoungest(grid.members().now()), progress)
+                : null;
     }
 
     private void warmUp(StepRunner runner) throws InterruptedException {
@@ -118,6 +128,11 @@ final class LoadRun {
     private LoadReport report(Load load, LoadedKeys loaded, ProofResult proof) {
         int last = steps.size() - 1;
         long gets = steps.stream().mapToLong(step -> step.gets().succeeded()).sum();
+        long directGets = steps.stream()
+                .map(step -> step.gets().direct())
+                .filter(Objects::nonNull)
+                .mapToLong(DirectShare::direct)
+                .sum();
         return new LoadReport(
                 map.name(),
                 plan.dataset(),
@@ -126,7 +141,7 @@ final class LoadRun {
                 plan.warmUp().toNanos() / 1e9,
                 steps.subList(0, last),
                 steps.get(last),
-                new MemoryShare(gets, loaded.sinceFirstLook(), loaded.complete()),
+                new MemoryShare(gets, directGets, loaded.sinceFirstLook(), loaded.complete()),
                 load.displaced(),
                 stopped.getAsBoolean(),
                 proof);

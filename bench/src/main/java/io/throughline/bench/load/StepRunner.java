@@ -3,8 +3,10 @@ package io.throughline.bench.load;
 import io.throughline.bench.load.generator.Load;
 import io.throughline.bench.load.generator.LoadShape;
 import io.throughline.bench.load.generator.LoadStep;
+import io.throughline.bench.load.generator.Phase;
 import io.throughline.bench.load.generator.Stream;
 import io.throughline.bench.load.grid.LoadedKeys;
+import io.throughline.bench.load.report.FreezeResult;
 import io.throughline.bench.load.report.Progress;
 import io.throughline.bench.load.report.StepResult;
 import io.throughline.bench.load.search.StepJudge;
@@ -13,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one step after another: watches each, shows how it goes, and judges whether its rate was held. */
 final class StepRunner {
@@ -33,6 +36,10 @@ final class StepRunner {
     }
 
     StepResult run(LoadShape shape) throws InterruptedException {
+        return run(shape, null);
+    }
+
+    StepResult run(LoadShape shape, @Nullable Freeze freeze) throws InterruptedException {
         LoadStep step = load.step(shape);
         StepJudge judge = new StepJudge(shape.putsPerSecond() + shape.getsPerSecond());
         // In a thread of its own, as a member that hangs takes seconds to ask.
@@ -41,7 +48,7 @@ final class StepRunner {
         try {
             progress.begin();
             step.begin();
-            watch(step, judge);
+            watch(step, judge, freeze);
             step.await();
         } finally {
             looks.cancel(false);
@@ -49,19 +56,36 @@ final class StepRunner {
             step.stop();
             progress.end();
         }
-        return StepResult.of(step, judge.verdict(failures(step), neverStarted(step)));
+        return StepResult.of(
+                step,
+                judge.verdict(failures(step), neverStarted(step)),
+                freeze != null && step.phases().current() == Phase.AFTER
+                        ? FreezeResult.of(freeze.member(), step)
+                        : null);
     }
 
-    private void watch(LoadStep step, StepJudge judge) throws InterruptedException {
-        while (!step.ended()) {
-            if (stopped()) {
-                step.stop();
+    private void watch(LoadStep step, StepJudge judge, @Nullable Freeze freeze) throws InterruptedException {
+        try {
+            while (!step.ended()) {
+                if (stopped()) {
+                    step.stop();
+                } else if (freeze != null) {
+                    freeze.update(step);
+                }
+                Thread.sleep(SAMPLE_MILLIS);
+                long outstanding = outstanding(step.puts()) + outstanding(step.gets());
+                judge.sample(outstanding);
+                if (step.phases().current() == Phase.DURING) {
+                    judge.sampleWhileFrozen(outstanding);
+                }
+                step.puts().tally().latencies().tick(step.seconds());
+                step.gets().tally().latencies().tick(step.seconds());
+                progress.update(step);
             }
-            Thread.sleep(SAMPLE_MILLIS);
-            judge.sample(outstanding(step.puts()) + outstanding(step.gets()));
-            step.puts().tally().latencies().tick(step.seconds());
-            step.gets().tally().latencies().tick(step.seconds());
-            progress.update(step);
+        } finally {
+            if (freeze != null) {
+                freeze.end(step);
+            }
         }
     }
 
@@ -77,8 +101,11 @@ final class StepRunner {
         return step.puts().neverStarted() + step.gets().neverStarted();
     }
 
+    /** An operation that is still in flight after the wait for answers has failed too. */
     private static long failures(LoadStep step) {
         return step.puts().tally().failures().total()
-                + step.gets().tally().failures().total();
+                + step.gets().tally().failures().total()
+                + step.puts().inFlight()
+                + step.gets().inFlight();
     }
 }

@@ -41,6 +41,7 @@ final class HighestRateTest {
                 DATASET,
                 Duration.ZERO,
                 true,
+                false,
                 Duration.ofSeconds(1),
                 Duration.ZERO);
         KeyNames names = new KeyNames("test01", DATASET.keys());

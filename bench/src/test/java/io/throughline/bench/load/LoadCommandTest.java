@@ -104,6 +104,26 @@ final class LoadCommandTest {
         assertThat(json.path("proof").path("acknowledgedPuts").intValue()).isEqualTo(400);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--require-rate,9", "--seed=1,0"})
+    void plain_clients_miss_the_rate_while_a_member_is_frozen_which_fails_the_load_only_on_request(
+            String option, int exitCode) {
+        Run run = Run.load(
+                grid, "--rate=100", "--read-share=0", "--duration=9s", "--warm-up=0s", "--freeze-member", option);
+        assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+        assertThat(run.err()).contains("is frozen.", "is resumed.");
+        assertThat(run.out())
+                .contains("NOT HELD", "while the member was frozen", "Proven")
+                .containsPattern("puts +during +\\d")
+                .doesNotContain("Direct to");
+    }
+
+    @Test
+    void the_summary_of_the_resilient_map_names_the_share_that_went_direct() {
+        assertThat(shortLoad(() -> {}, "--client", "resilient").out())
+                .containsPattern("Direct to the shards: [\\d.]+ % of the puts and [\\d.]+ % of the gets");
+    }
+
     @Test
     void what_the_warm_up_wrote_is_in_the_proof_and_not_in_the_rates() {
         JsonNode json = shortLoad(() -> {}, "--warm-up", "1s", "--json").json();

@@ -159,6 +159,29 @@ final class SecureCommandsTest {
     }
 
     @Test
+    void a_load_freezes_a_member_and_shows_that_the_resilient_map_went_direct_meanwhile() {
+        JsonNode load = run(
+                        LOAD.replace("=1s", "=3s") + byDir + " --client=resilient --freeze-member --json",
+                        ExitCode.DONE)
+                .json()
+                .path("load");
+
+        assertThat(load.at("/freeze/during/puts/direct").intValue())
+                .as(load.toString())
+                .isPositive();
+        for (String count : List.of("succeeded", "direct")) {
+            assertThat(Stream.of("before", "during", "after")
+                            .mapToInt(phase -> load.at("/freeze/" + phase + "/puts/" + count)
+                                    .intValue())
+                            .sum())
+                    .isEqualTo(load.at("/puts/" + count).intValue());
+        }
+        assertThat(run(LOAD + " --freeze-member --config=" + directory.config(), ExitCode.USAGE)
+                        .err())
+                .contains("only on a grid that './grid up' has started");
+    }
+
+    @Test
     void a_user_needs_no_secret_of_the_members() throws IOException {
         String config = " --config=" + copy();
         ON_A_MAP.forEach(line -> run(

@@ -42,24 +42,20 @@ final class Gets implements Operation {
         try {
             target.get(names.name(key))
                     .whenCompleteAsync(
-                            (value, error) -> {
-                                book(key, floor, dueNanos, value, error);
+                            (answer, error) -> {
+                                if (error == null) {
+                                    tally.success(dueNanos, answer.direct());
+                                    check(key, floor, answer.value());
+                                } else {
+                                    tally.failure(dueNanos, Failure.of(error));
+                                }
                                 answered.run();
                             },
                             Puts.AT_ONCE);
         } catch (RuntimeException notSent) {
-            tally.failure(Failure.of(notSent));
+            tally.failure(dueNanos, Failure.of(notSent));
             answered.run();
         }
-    }
-
-    private void book(int key, int floor, long dueNanos, @Nullable String value, @Nullable Throwable error) {
-        if (error != null) {
-            tally.failure(Failure.of(error));
-            return;
-        }
-        tally.success(dueNanos);
-        check(key, floor, value);
     }
 
     private void check(int key, int floor, @Nullable String value) {

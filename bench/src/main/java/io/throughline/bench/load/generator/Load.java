@@ -36,12 +36,15 @@ public final class Load {
     public LoadStep step(LoadShape shape) {
         // Never more puts than keys, as each key takes one at a time.
         int putsInFlight = Math.min(shape.inFlight(), names.count());
-        Tally put = new Tally();
+        Phases phases = new Phases();
+        Tally put = new Tally(phases);
         Operation puts = new Puts(target, names, values, ledger, putKeys, recent, put);
-        Tally got = new Tally();
+        Tally got = new Tally(phases);
         Operation gets = new Gets(target, names, values, ledger, getKeys, checks, got);
         return new LoadStep(
                 shape,
+                phases,
+                target.canGoDirect(),
                 new Stream(put, loop(shape.putsPerSecond(), shape.duration(), puts, putsInFlight)),
                 new Stream(got, loop(shape.getsPerSecond(), shape.duration(), gets, shape.inFlight())));
     }

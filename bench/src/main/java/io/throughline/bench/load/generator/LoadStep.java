@@ -15,20 +15,33 @@ public final class LoadStep {
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(40);
 
     private final LoadShape shape;
+    private final Phases phases;
+    private final boolean canGoDirect;
     private final Stream puts;
     private final Stream gets;
     private volatile @Nullable CompletableFuture<Void> loops;
     private volatile long beginNanos;
     private volatile long endNanos;
 
-    LoadStep(LoadShape shape, Stream puts, Stream gets) {
+    LoadStep(LoadShape shape, Phases phases, boolean canGoDirect, Stream puts, Stream gets) {
         this.shape = shape;
+        this.phases = phases;
+        this.canGoDirect = canGoDirect;
         this.puts = puts;
         this.gets = gets;
     }
 
     public LoadShape shape() {
         return shape;
+    }
+
+    public Phases phases() {
+        return phases;
+    }
+
+    /** Whether the client can go to the shards itself. */
+    public boolean canGoDirect() {
+        return canGoDirect;
     }
 
     public Stream puts() {
@@ -96,6 +109,11 @@ public final class LoadStep {
     public double seconds() {
         long end = endNanos;
         return ((end == 0 ? System.nanoTime() : end) - beginNanos) / 1e9;
+    }
+
+    /** Returns the length of a phase, after the end of a step whose member has been frozen and resumed. */
+    public double seconds(Phase phase) {
+        return phases.seconds(phase, beginNanos, secondsToLastAnswer());
     }
 
     /** From the beginning to the end or the last answer, whichever is later. */

@@ -47,22 +47,22 @@ final class Puts implements Operation {
         try {
             target.put(names.name(key), values.of(key, version))
                     .whenCompleteAsync(
-                            (nothing, error) -> {
-                                book(key, version, dueNanos, error);
+                            (answer, error) -> {
+                                book(key, version, dueNanos, answer != null && answer.direct(), error);
                                 answered.run();
                             },
                             AT_ONCE);
         } catch (RuntimeException notSent) {
-            book(key, version, dueNanos, notSent);
+            book(key, version, dueNanos, false, notSent);
             answered.run();
         }
     }
 
-    private void book(int key, int version, long dueNanos, @Nullable Throwable error) {
+    private void book(int key, int version, long dueNanos, boolean direct, @Nullable Throwable error) {
         if (error == null) {
             ledger.acknowledge(key, version);
             recent.add(key);
-            tally.success(dueNanos);
+            tally.success(dueNanos, direct);
             return;
         }
         Failure failure = Failure.of(error);
@@ -71,6 +71,6 @@ final class Puts implements Operation {
         } else {
             ledger.doubt(key, version);
         }
-        tally.failure(failure);
+        tally.failure(dueNanos, failure);
     }
 }

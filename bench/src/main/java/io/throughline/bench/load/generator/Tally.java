@@ -1,5 +1,8 @@
 package io.throughline.bench.load.generator;
 
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -10,16 +13,37 @@ public final class Tally {
     private final Failures failures = new Failures();
     private final LongAdder succeeded = new LongAdder();
     private final AtomicLong lastAnswer = new AtomicLong();
+    private final Map<Phase, PhaseTally> byPhase = new EnumMap<>(Phase.class);
+    private final Phases phases;
 
-    void success(long dueNanos) {
+    Tally(Phases phases) {
+        this.phases = phases;
+        for (Phase phase : Phase.values()) {
+            byPhase.put(phase, new PhaseTally());
+        }
+    }
+
+    void success(long dueNanos, boolean wentDirect) {
         long now = System.nanoTime();
         latencies.record(now - dueNanos);
         lastAnswer.lazySet(now);
         succeeded.increment();
+        in(phases.ofOperationDueAt(dueNanos)).success(now - dueNanos, wentDirect);
+        in(phases.current()).answerArrived();
     }
 
-    void failure(Failure failure) {
+    void failure(long dueNanos, Failure failure) {
         failures.add(failure);
+        in(phases.ofOperationDueAt(dueNanos)).failure();
+    }
+
+    public PhaseTally in(Phase phase) {
+        return Objects.requireNonNull(byPhase.get(phase));
+    }
+
+    /** Counts the successes for which the client went to a shard itself. */
+    public long direct() {
+        return byPhase.values().stream().mapToLong(PhaseTally::direct).sum();
     }
 
     public Latencies latencies() {

@@ -4,9 +4,9 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.bench.load.format.KeyForm;
 import io.throughline.bench.load.format.ValueForm;
+import io.throughline.bench.load.generator.Answer;
 import io.throughline.bench.load.generator.Target;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A map of a grid. Puts go through one client and gets through another, since a put is promised to the next get of any
@@ -27,13 +27,14 @@ public final class MapTarget implements Target {
     }
 
     @Override
-    public CompletionStage<?> put(String key, String value) {
-        return written.setAsync(keys.key(key), form.entry(value));
+    public CompletionStage<Answer> put(String key, String value) {
+        return written.setAsync(keys.key(key), form.entry(value))
+                .thenApplyAsync(nothing -> new Answer(null, false), Runnable::run);
     }
 
     @Override
-    public CompletionStage<@Nullable String> get(String key) {
+    public CompletionStage<Answer> get(String key) {
         return read.getAsync(keys.key(key))
-                .thenApplyAsync(entry -> entry == null ? null : form.text(entry), Runnable::run);
+                .thenApplyAsync(entry -> new Answer(entry == null ? null : form.text(entry), false), Runnable::run);
     }
 }

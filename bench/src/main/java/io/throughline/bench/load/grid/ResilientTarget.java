@@ -2,10 +2,11 @@ package io.throughline.bench.load.grid;
 
 import io.throughline.bench.load.format.KeyForm;
 import io.throughline.bench.load.format.ValueForm;
+import io.throughline.bench.load.generator.Answer;
 import io.throughline.bench.load.generator.Target;
 import io.throughline.client.ResilientKeyedMap;
+import io.throughline.client.ServedBy;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** A map of a grid, as an application has it that must not wait for a slow member. */
 final class ResilientTarget implements Target {
@@ -21,15 +22,21 @@ final class ResilientTarget implements Target {
     }
 
     @Override
-    public CompletionStage<?> put(String key, String value) {
-        return map.putAsync(keys.key(key), form.entry(value));
+    public CompletionStage<Answer> put(String key, String value) {
+        return map.putAsync(keys.key(key), form.entry(value))
+                .thenApply(servedBy -> new Answer(null, servedBy == ServedBy.SHARD));
     }
 
     @Override
-    public CompletionStage<@Nullable String> get(String key) {
+    public CompletionStage<Answer> get(String key) {
         return map.getAsync(keys.key(key)).thenApply(reading -> {
             Object entry = reading.value();
-            return entry == null ? null : form.text(entry);
+            return new Answer(entry == null ? null : form.text(entry), reading.servedBy() == ServedBy.SHARD);
         });
+    }
+
+    @Override
+    public boolean canGoDirect() {
+        return true;
     }
 }

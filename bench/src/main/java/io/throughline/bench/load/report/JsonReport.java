@@ -2,9 +2,11 @@ package io.throughline.bench.load.report;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.throughline.bench.load.generator.LatencySummary;
 import io.throughline.bench.load.proof.NodeResult;
 import io.throughline.bench.load.proof.ShardResult;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** A report for scripts. Times are in milliseconds where their name ends so. Stateless. */
 public final class JsonReport {
@@ -39,7 +41,43 @@ public final class JsonReport {
                 .put("why", step.verdict().why());
         node.set("puts", stream(step.puts()));
         node.set("gets", stream(step.gets()));
+        if (step.freeze() != null) {
+            node.set("freeze", freeze(step.freeze()));
+        }
         return node;
+    }
+
+    private static ObjectNode freeze(FreezeResult freeze) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode().put("member", freeze.member());
+        for (FreezeResult.Part part : freeze.parts()) {
+            ObjectNode phase = node.putObject(part.name()).put("seconds", part.seconds());
+            phase.set("puts", calls(part.puts()));
+            phase.set("gets", calls(part.gets()));
+        }
+        return node;
+    }
+
+    private static ObjectNode calls(FreezeResult.Calls calls) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        node.put("achievedPerSecond", calls.achieved())
+                .put("succeeded", calls.latency().count())
+                .put("failed", calls.failed());
+        addLatency(node, calls.latency());
+        addDirect(node, calls.direct());
+        return node;
+    }
+
+    private static void addLatency(ObjectNode node, LatencySummary latency) {
+        node.put("p50Millis", latency.p50())
+                .put("p99Millis", latency.p99())
+                .put("p999Millis", latency.p999())
+                .put("maxMillis", latency.max());
+    }
+
+    private static void addDirect(ObjectNode node, @Nullable DirectShare direct) {
+        if (direct != null) {
+            node.put("direct", direct.direct()).put("directShare", direct.share());
+        }
     }
 
     private static ObjectNode stream(StreamResult stream) {
@@ -49,12 +87,10 @@ public final class JsonReport {
                 .put("succeeded", stream.succeeded())
                 .put("failed", stream.failed())
                 .put("unanswered", stream.unanswered())
-                .put("neverStarted", stream.neverStarted())
-                .put("p50Millis", stream.latency().p50())
-                .put("p99Millis", stream.latency().p99())
-                .put("p999Millis", stream.latency().p999())
-                .put("maxMillis", stream.latency().max())
-                .put("slowestSecond", stream.slowestSecond().number())
+                .put("neverStarted", stream.neverStarted());
+        addLatency(node, stream.latency());
+        addDirect(node, stream.direct());
+        node.put("slowestSecond", stream.slowestSecond().number())
                 .put("slowestSecondP99Millis", stream.slowestSecond().p99());
         stream.failures().forEach((code, count) -> node.withObject("/failures").put(code, count.count()));
         return node;

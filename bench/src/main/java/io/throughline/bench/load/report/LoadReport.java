@@ -1,6 +1,7 @@
 package io.throughline.bench.load.report;
 
 import io.throughline.bench.load.generator.Dataset;
+import io.throughline.cli.ExitCode;
 import java.util.List;
 
 /**
@@ -29,5 +30,11 @@ public record LoadReport(
 
     public LoadReport {
         search = List.copyOf(search);
+    }
+
+    /** A broken or unproven promise outweighs a missed rate. */
+    public ExitCode exitCode(boolean requireRate) {
+        ExitCode ofProof = proof.conclusion().exitCode();
+        return ofProof == ExitCode.DONE && requireRate && !load.verdict().held() ? ExitCode.RATE_MISSED : ofProof;
     }
 }

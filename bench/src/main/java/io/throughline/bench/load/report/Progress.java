@@ -1,6 +1,5 @@
 package io.throughline.bench.load.report;
 
-import io.throughline.bench.load.generator.LatencySummary;
 import io.throughline.bench.load.generator.LoadStep;
 import io.throughline.bench.load.generator.Stream;
 import java.io.PrintWriter;
@@ -20,8 +19,8 @@ public final class Progress {
     private final PrintWriter out;
     private final boolean terminal;
     private long lastNanos;
-    private long lastPuts;
-    private long lastGets;
+    private DirectShare lastPuts = DirectShare.NONE;
+    private DirectShare lastGets = DirectShare.NONE;
 
     public Progress(PrintWriter out, boolean terminal) {
         this.out = out;
@@ -31,8 +30,8 @@ public final class Progress {
     /** A step begins. */
     public void begin() {
         lastNanos = System.nanoTime();
-        lastPuts = 0;
-        lastGets = 0;
+        lastPuts = DirectShare.NONE;
+        lastGets = DirectShare.NONE;
     }
 
     /** Call often; it writes when it is time to. */
@@ -53,24 +52,34 @@ public final class Progress {
     }
 
     private String line(LoadStep step, double seconds) {
-        long puts = step.puts().tally().succeeded();
-        long gets = step.gets().tally().succeeded();
-        LatencySummary put = step.puts().tally().latencies().lately();
-        LatencySummary get = step.gets().tally().latencies().lately();
+        DirectShare puts = counts(step.puts());
+        DirectShare gets = counts(step.gets());
+        long backlog = step.puts().backlog() + step.gets().backlog();
         String line = String.format(
                 Locale.ROOT,
-                "%5.0f s  puts %,.0f/s p99 %s  gets %,.0f/s p99 %s  in flight %,d  backlog %,d%s",
+                "%5.0f s  puts %s  gets %s  in flight %,d%s%s",
                 step.seconds(),
-                (puts - lastPuts) / seconds,
-                milliseconds(put.p99()),
-                (gets - lastGets) / seconds,
-                milliseconds(get.p99()),
+                lately(step, step.puts(), puts.since(lastPuts), seconds),
+                lately(step, step.gets(), gets.since(lastGets), seconds),
                 (long) step.puts().inFlight() + step.gets().inFlight(),
-                step.puts().backlog() + step.gets().backlog(),
+                backlog == 0 ? "" : String.format(Locale.ROOT, "  backlog %,d", backlog),
                 failed(step.puts(), step.gets()));
         lastPuts = puts;
         lastGets = gets;
         return line;
+    }
+
+    private static DirectShare counts(Stream stream) {
+        return new DirectShare(stream.tally().direct(), stream.tally().succeeded());
+    }
+
+    private static String lately(LoadStep step, Stream stream, DirectShare counts, double seconds) {
+        return String.format(
+                Locale.ROOT,
+                "%,.0f/s p99 %s%s",
+                counts.succeeded() / seconds,
+                milliseconds(stream.tally().latencies().lately().p99()),
+                step.canGoDirect() ? String.format(Locale.ROOT, " direct %.0f %%", 100 * counts.share()) : "");
     }
 
     private static String failed(Stream puts, Stream gets) {

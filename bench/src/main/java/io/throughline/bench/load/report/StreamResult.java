@@ -5,6 +5,7 @@ import io.throughline.bench.load.generator.Latencies;
 import io.throughline.bench.load.generator.LatencySummary;
 import io.throughline.bench.load.generator.Stream;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One kind of operation over one step.
@@ -14,6 +15,7 @@ import java.util.Map;
  * @param unanswered had no answer when the wait for it ended
  * @param neverStarted fell due and found no place in flight before the end
  * @param failures by their code
+ * @param direct null for a client that cannot go to the shards
  */
 public record StreamResult(
         double offered,
@@ -23,9 +25,10 @@ public record StreamResult(
         long neverStarted,
         LatencySummary latency,
         Latencies.Second slowestSecond,
-        Map<String, Failures.Count> failures) {
+        Map<String, Failures.Count> failures,
+        @Nullable DirectShare direct) {
 
-    static StreamResult of(Stream stream, double seconds, double secondsToLastAnswer) {
+    static StreamResult of(Stream stream, double seconds, double secondsToLastAnswer, boolean canGoDirect) {
         return new StreamResult(
                 (stream.started() + stream.neverStarted()) / seconds,
                 stream.tally().succeeded() / secondsToLastAnswer,
@@ -34,7 +37,11 @@ public record StreamResult(
                 stream.neverStarted(),
                 stream.tally().latencies().all(),
                 stream.tally().latencies().slowestSecond(),
-                stream.tally().failures().counts());
+                stream.tally().failures().counts(),
+                canGoDirect
+                        ? new DirectShare(
+                                stream.tally().direct(), stream.tally().succeeded())
+                        : null);
     }
 
     public long failed() {

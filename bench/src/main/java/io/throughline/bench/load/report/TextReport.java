@@ -10,6 +10,7 @@ import java.util.Locale;
 public final class TextReport {
 
     private static final String ROW = "  %-6s%11s%12s%11s%11s%11s%11s%9s%12s%15s";
+    private static final String PHASE_ROW = "  %-6s%-15s%12s%11s%11s%11s%9s%9s";
 
     private TextReport() {}
 
@@ -19,7 +20,17 @@ public final class TextReport {
         load(report, lines);
         failures("put", report.load().puts(), lines);
         failures("get", report.load().gets(), lines);
+        if (report.load().freeze() != null) {
+            freeze(report.load().freeze(), lines);
+        }
         lines.add("");
+        DirectShare puts = report.load().puts().direct();
+        DirectShare gets = report.load().gets().direct();
+        if (puts != null && gets != null) {
+            lines.add(format(
+                    "Direct to the shards: %s of the puts and %s of the gets. A direct put publishes no event.",
+                    puts, gets));
+        }
         lines.add("Gets from memory: " + report.memory());
         if (report.displaced() > 0) {
             lines.add(format(
@@ -98,6 +109,14 @@ public final class TextReport {
         }
     }
 
+    private static void freeze(FreezeResult freeze, List<String> lines) {
+        lines.add("");
+        lines.add("Before, during and after the freeze of " + freeze.member() + ":");
+        lines.add(format(PHASE_ROW, "", "", "achieved/s", "p50", "p99", "max", "failed", "direct"));
+        freeze.parts().forEach(part -> lines.add(row("puts", part, part.puts())));
+        freeze.parts().forEach(part -> lines.add(row("gets", part, part.gets())));
+    }
+
     private static String slowest(StreamResult stream) {
         return stream.succeeded() == 0
                 ? "none"
@@ -121,6 +140,19 @@ public final class TextReport {
                 format("%,d", stream.failed()),
                 format("%,d", stream.unanswered()),
                 format("%,d", stream.neverStarted()));
+    }
+
+    private static String row(String name, FreezeResult.Part part, FreezeResult.Calls calls) {
+        return format(
+                PHASE_ROW,
+                name,
+                format("%-6s %4.1f s", part.name(), part.seconds()),
+                format("%,.0f", calls.achieved()),
+                Progress.milliseconds(calls.latency().p50()),
+                Progress.milliseconds(calls.latency().p99()),
+                Progress.milliseconds(calls.latency().max()),
+                format("%,d", calls.failed()),
+                calls.direct() == null ? "-" : calls.direct());
     }
 
     private static void failures(String what, StreamResult stream, List<String> lines) {

@@ -3,6 +3,7 @@ package io.throughline.bench.load.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 
 /**
  * Says whether a grid held a rate, by how many operations were outstanding, that is due and not answered, over the step. A
@@ -21,6 +22,7 @@ public final class StepJudge {
 
     private final double operationsPerSecond;
     private final List<Long> outstanding = new ArrayList<>();
+    private final LongSummaryStatistics whileFrozen = new LongSummaryStatistics();
 
     /** @param operationsPerSecond puts and gets */
     public StepJudge(double operationsPerSecond) {
@@ -32,6 +34,11 @@ public final class StepJudge {
         outstanding.add(outstandingNow);
     }
 
+    /** To be called in addition while a member is frozen. A grid that stands still then has not held the rate, even if it catches up. */
+    public void sampleWhileFrozen(long outstandingNow) {
+        whileFrozen.accept(outstandingNow);
+    }
+
     /** @param neverStarted what was still in the backlog when the step ended */
     public StepVerdict verdict(long failures, long neverStarted) {
         if (failures > 0) {
@@ -40,11 +47,19 @@ public final class StepJudge {
         if (neverStarted > 0) {
             return new StepVerdict(false, neverStarted + " operations were due and not started when it ended");
         }
+        double longestQueue = operationsPerSecond * LONGEST_QUEUE_SECONDS;
+        if (whileFrozen.getAverage() > longestQueue) {
+            return new StepVerdict(
+                    false,
+                    String.format(
+                            Locale.ROOT,
+                            "outstanding %,.0f while the member was frozen, limit %,.0f",
+                            whileFrozen.getAverage(),
+                            longestQueue));
+        }
         double before = meanOfQuarter(1);
         double after = meanOfQuarter(3);
-        double limit = Math.min(
-                before * TOLERATED_GROWTH + operationsPerSecond * TOLERATED_SECONDS,
-                operationsPerSecond * LONGEST_QUEUE_SECONDS);
+        double limit = Math.min(before * TOLERATED_GROWTH + operationsPerSecond * TOLERATED_SECONDS, longestQueue);
         String why = String.format(
                 Locale.ROOT,
                 "outstanding %,.0f in the second quarter, %,.0f in the last, limit %,.0f",

@@ -48,7 +48,7 @@ public final class SimulatedMap implements Target, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<?> put(String key, String value) {
+    public CompletionStage<Answer> put(String key, String value) {
         return answer(() -> {
             if (!losesPutsOf.test(key)) {
                 entries.put(key, value);
@@ -58,22 +58,24 @@ public final class SimulatedMap implements Target, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<@Nullable String> get(String key) {
+    public CompletionStage<Answer> get(String key) {
         return answer(() -> entries.get(key));
     }
 
-    private interface Answer {
+    private interface Work {
         @Nullable
         String now();
     }
 
-    private CompletableFuture<@Nullable String> answer(Answer answer) {
-        CompletableFuture<@Nullable String> promise = new CompletableFuture<>();
+    private CompletableFuture<Answer> answer(Work work) {
+        CompletableFuture<Answer> promise = new CompletableFuture<>();
         long still = stillMicros();
         var unused = later.schedule(
                 () -> {
                     RuntimeException error = failure;
-                    return error == null ? promise.complete(answer.now()) : promise.completeExceptionally(error);
+                    return error == null
+                            ? promise.complete(new Answer(work.now(), false))
+                            : promise.completeExceptionally(error);
                 },
                 Math.max(answerMicros + queue(), still),
                 TimeUnit.MICROSECONDS);

@@ -19,6 +19,19 @@ final class StepJudgeTest {
     }
 
     @Test
+    void a_grid_that_stands_still_while_a_member_is_frozen_has_not_held_the_rate_though_it_catches_up() {
+        StepJudge judge = new StepJudge(RATE);
+        for (int i = 0; i < SAMPLES; i++) {
+            judge.sample(100);
+        }
+        judge.sampleWhileFrozen(4_000);
+        assertThat(judge.verdict(0, 0).held()).isTrue();
+        judge.sampleWhileFrozen(8_000);
+        assertThat(judge.verdict(0, 0))
+                .isEqualTo(new StepVerdict(false, "outstanding 6,000 while the member was frozen, limit 5,000"));
+    }
+
+    @Test
     void a_level_number_of_outstanding_operations_is_held() {
         SplittableRandom random = new SplittableRandom(1);
         assertThat(judged(i -> 300 + random.nextInt(200)).held()).isTrue();

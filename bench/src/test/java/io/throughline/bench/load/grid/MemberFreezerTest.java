@@ -1,0 +1,73 @@
+package io.throughline.bench.load.grid;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.throughline.localmembers.ProcessIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads a process's state from /proc")
+final class MemberFreezerTest {
+
+    private final Process member = new ProcessBuilder("sleep", "600").start();
+
+    MemberFreezerTest() throws IOException {}
+
+    /** Freezes the process with the given id, and waits to be killed. */
+    public static final class FreezingProgram {
+        private FreezingProgram() {}
+
+        public static void main(String[] arguments) throws IOException {
+            ProcessHandle process =
+                    ProcessHandle.of(Long.parseLong(arguments[0])).orElseThrow();
+            MemberFreezer freezer = new MemberFreezer("member-1", ProcessIdentity.of(process));
+            freezer.freeze();
+            var unused = System.in.read();
+            freezer.resume();
+        }
+    }
+
+    @AfterEach
+    void end() {
+        member.destroyForcibly();
+    }
+
+    private boolean isFrozen() throws IOException {
+        return Files.readString(Path.of("/proc", Long.toString(member.pid()), "stat"), UTF_8)
+                .contains(") T ");
+    }
+
+    @Test
+    void a_member_is_frozen_until_it_is_resumed() throws IOException {
+        MemberFreezer freezer = new MemberFreezer("member-1", ProcessIdentity.of(member.toHandle()));
+        freezer.freeze();
+        assertThat(isFrozen()).isTrue();
+        freezer.resume();
+        assertThat(isFrozen()).isFalse();
+    }
+
+    @Test
+    void a_member_is_resumed_even_if_the_load_is_killed() throws IOException {
+        Process load = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        FreezingProgram.class.getName(),
+                        Long.toString(member.pid()))
+                .start();
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(this::isFrozen);
+        } finally {
+            load.toHandle().destroyForcibly(); // Process.destroyForcibly would also close its input.
+        }
+        await().atMost(Duration.ofMinutes(1)).until(() -> !isFrozen());
+    }
+}
