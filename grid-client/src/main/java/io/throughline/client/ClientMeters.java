@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.direct.DirectGrid;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
@@ -38,7 +39,7 @@ final class ClientMeters {
     }
 
     /** Gives these lanes a gauge, and removes those of all others. */
-    synchronized void showLanes(Collection<DirectLane> lanes) {
+    synchronized void showLanes(Collection<DirectLane> lanes, DirectGrid shards) {
         laneGauges.forEach((lane, gauge) -> {
             if (!lanes.contains(lane)) {
                 registry.remove(gauge);
@@ -47,8 +48,11 @@ final class ClientMeters {
         laneGauges.keySet().retainAll(lanes);
         lanes.forEach(shown -> laneGauges.computeIfAbsent(
                 shown,
-                lane -> Gauge.builder("throughline.client.direct.waiting", lane, DirectLane::waiting)
-                        .description("operations that wait for a connection to the shard")
+                lane -> Gauge.builder(
+                                "throughline.client.direct.waiting",
+                                lane,
+                                reads -> reads.waiting() + shards.waitingWrites(reads.shard()))
+                        .description("direct reads and writes that wait for the shard")
                         .tag("shard", lane.shard())
                         .register(registry)));
     }

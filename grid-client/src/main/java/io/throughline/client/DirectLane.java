@@ -1,26 +1,19 @@
 package io.throughline.client;
 
-import io.throughline.mapstore.ErrorCode;
-import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.config.FallbackConfig;
-import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.RowLockedException;
-import io.throughline.mapstore.direct.RowMovedException;
-import io.throughline.mapstore.direct.SentAttempt;
 import io.throughline.mapstore.direct.Turns;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client's direct operations on one shard: as many at a time as there are connections, and a bounded number that wait, so
- * that a slow cache can't become a storm on PostgreSQL. What meets a locked row goes on beside them, with others of its kind.
- * Thread-safe.
+ * A client's direct reads on one shard: as many at a time as there are connections, and a bounded number that wait, so that a slow cache
+ * can't become a storm on PostgreSQL. Reads that meet a locked table go on beside the others. Writes have a lane of their own. Thread-safe.
  */
 final class DirectLane implements Turns, AutoCloseable {
 
@@ -100,10 +93,6 @@ final class DirectLane implements Turns, AutoCloseable {
             } catch (RejectedExecutionException full) {
                 run(operation);
             }
-        } catch (RowMovedException moved) {
-            if (!of(moved.shard()).offer(operation)) {
-                run(operation);
-            }
         }
     }
 
@@ -111,7 +100,7 @@ final class DirectLane implements Turns, AutoCloseable {
     String overloaded() {
         return threads.isShutdown()
                 ? "this client has been closed"
-                : limit + " operations of this client wait for " + shard + " already, which is fallback.queue-limit";
+                : limit + " reads of this client wait for " + shard + " already, which is fallback.queue-limit";
     }
 
     /** Lets in no more, and returns when what was let in has its outcome. */
@@ -130,14 +119,5 @@ final class DirectLane implements Turns, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Returns the error of a write for which this lane has no place. */
-    ThroughlineException overloaded(DirectOperation operation, @Nullable SentAttempt attempt) {
-        String wayOut = "Slow down and try again.";
-        return attempt == null
-                ? operation.refused(ErrorCode.OVERLOADED, overloaded(), wayOut, null)
-                : operation.unknown(
-                        ErrorCode.OVERLOADED, "the cache gave no answer, and " + overloaded(), wayOut, null);
     }
 }

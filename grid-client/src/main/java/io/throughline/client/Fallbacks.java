@@ -28,6 +28,7 @@ final class Fallbacks implements AutoCloseable {
 
     private final FallbackConfig config;
     private final Duration patienceWithMembers;
+    private final DirectGrid shards;
     private final DirectLanes lanes;
     private final MemberBreakers breakers;
     private final Overlay overlay;
@@ -45,13 +46,14 @@ final class Fallbacks implements AutoCloseable {
         this.patienceWithMembers = Collections.min(List.of(
                 config.directTimeout(),
                 shards.config().attempts().maxClockSkew().dividedBy(2)));
+        this.shards = shards;
         this.lanes = new DirectLanes(config);
         this.breakers = new MemberBreakers(hazelcast);
         this.overlay = new Overlay(config.overlay());
         this.invalidations = new Invalidations(Evictor.of(hazelcast), overlay, timer);
         this.meters = new ClientMeters(registry);
         meters.gauges(breakers, overlay);
-        shards.onShards(names -> meters.showLanes(names.stream().map(lanes::of).toList()));
+        shards.onShards(names -> meters.showLanes(names.stream().map(lanes::of).toList(), shards));
         long seconds = FallbackReports.EVERY_SECONDS;
         var unused = timer.scheduleWithFixedDelay(
                 new FallbackReports(hazelcast, meters, breakers), seconds, seconds, TimeUnit.SECONDS);
@@ -88,6 +90,11 @@ final class Fallbacks implements AutoCloseable {
             throw new RefusedException(
                     ErrorCode.CLIENT_CLOSED, "this client has been closed. Nothing was sent. Open another.", null);
         }
+    }
+
+    /** Tells whether a write was refused for overload. Nothing of it can reach the row, and an eviction would only add to the load. */
+    static boolean wasNotLetIn(Throwable failure) {
+        return failure instanceof RefusedException refused && refused.code() == ErrorCode.OVERLOADED;
     }
 
     boolean isClosed() {
@@ -167,6 +174,7 @@ final class Fallbacks implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        shards.finishWrites();
         lanes.close();
         blockingCalls.shutdown();
         deserializers.shutdown();

@@ -4,8 +4,6 @@ import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
 import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.DirectOutcome;
-import io.throughline.mapstore.direct.RowLockedException;
-import io.throughline.mapstore.direct.RowMovedException;
 import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.direct.SentAttempt;
 import java.util.concurrent.CompletableFuture;
@@ -34,30 +32,21 @@ final class ResilientDecision {
     }
 
     CompletableFuture<DirectOutcome> start() {
-        Sending sending = new Sending(fallbacks.config().directTimeout(), true);
-        DirectLane lane = fallbacks.lane(operation.shard());
-        if (!lane.offer(() -> atTheShard(sending))) {
-            result.completeExceptionally(lane.overloaded(operation, attempt));
-        }
-        return result;
-    }
-
-    private void atTheShard(Sending sending) {
-        long begun = System.nanoTime();
-        try {
-            DirectOutcome outcome = operation.run(attempt, sending);
-            if (outcome.applied()) {
-                tellTheCache(outcome, fallbacks.quick(begun));
+        Sending sending = new Sending(fallbacks.config().directTimeout());
+        Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
+            if (failure != null) {
+                if (!Fallbacks.wasNotLetIn(failure)) {
+                    var unused = fallbacks.invalidations().of(map, operation.key());
+                }
+                result.completeExceptionally(failure);
+            } else if (outcome.applied()) {
+                tellTheCache(outcome, fallbacks.quick(sending.turnNanos()));
             } else {
                 fallbacks.overlay().add(map, operation.key());
                 result.complete(outcome);
             }
-        } catch (RowLockedException | RowMovedException again) {
-            throw again;
-        } catch (RuntimeException | Error failure) {
-            var unused = fallbacks.invalidations().of(map, operation.key());
-            result.completeExceptionally(failure);
-        }
+        });
+        return result;
     }
 
     private void tellTheCache(DirectOutcome outcome, boolean shardWasQuick) {

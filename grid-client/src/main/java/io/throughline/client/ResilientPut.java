@@ -8,9 +8,6 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.direct.DirectOperation;
-import io.throughline.mapstore.direct.DirectOutcome;
-import io.throughline.mapstore.direct.RowLockedException;
-import io.throughline.mapstore.direct.RowMovedException;
 import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.direct.SentAttempt;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +45,7 @@ final class ResilientPut {
         this.key = key;
         this.value = value;
         this.fallbacks = fallbacks;
-        this.sending = new Sending(fallbacks.config().directTimeout(), true);
+        this.sending = new Sending(fallbacks.config().directTimeout());
     }
 
     CompletableFuture<ServedBy> start() {
@@ -153,28 +150,15 @@ final class ResilientPut {
      * @param attempt what the cache was asked; may arrive at the row at any time
      */
     private void fallBack(@Nullable Permit permit, @Nullable SentAttempt attempt) {
-        DirectLane lane = fallbacks.lane(operation.shard());
-        if (!lane.offer(() -> atTheShard(permit, attempt))) {
-            Permit.giveBack(permit, false);
-            result.completeExceptionally(lane.overloaded(operation, attempt));
-        }
-    }
-
-    private void atTheShard(@Nullable Permit permit, @Nullable SentAttempt attempt) {
-        long begun = System.nanoTime();
-        try {
-            DirectOutcome outcome = operation.run(attempt, sending);
-            Permit.giveBack(permit, outcome.applied() && fallbacks.quick(begun));
-            if (outcome.applied()) {
+        Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
+            Permit.giveBack(permit, failure == null && outcome.applied() && fallbacks.quick(sending.turnNanos()));
+            if (failure != null) {
+                result.completeExceptionally(verdict(failure));
+            } else if (outcome.applied()) {
                 invalidate();
                 result.complete(ServedBy.SHARD);
             }
-        } catch (RowLockedException | RowMovedException again) {
-            throw again;
-        } catch (RuntimeException | Error failure) {
-            Permit.giveBack(permit, false);
-            result.completeExceptionally(verdict(failure));
-        }
+        });
     }
 
     /** Where the shard was never reached and the member has refused as well, nothing is in doubt. */
@@ -186,7 +170,9 @@ final class ResilientPut {
                     "Try again when the shard has a primary and a quorum.",
                     failure);
         }
-        invalidate();
+        if (!Fallbacks.wasNotLetIn(failure)) {
+            invalidate();
+        }
         return failure;
     }
 

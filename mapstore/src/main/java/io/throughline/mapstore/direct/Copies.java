@@ -2,7 +2,7 @@ package io.throughline.mapstore.direct;
 
 import org.jspecify.annotations.Nullable;
 
-/** The copies of one operation that have been sent, each with a later deadline than the one before. For one thread. */
+/** The copies of one operation that have been sent, each with a later deadline than the one before. For one thread at a time. */
 final class Copies {
 
     private long latest;
@@ -42,6 +42,16 @@ final class Copies {
         latest = Math.max(now, latest + 1);
         firstSent = Math.min(firstSent, now);
         return latest;
+    }
+
+    /** Returns the deadline of the last copy, or 0. */
+    long latest() {
+        return latest;
+    }
+
+    /** Makes the next deadline later than those of another operation, so that the row refuses its copies too. */
+    void outlast(Copies other) {
+        latest = Math.max(latest, other.latest);
     }
 
     /** The row has taken this deadline, so the next one has to be later. */

@@ -17,7 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What is said of one direct operation that failed. For one thread. */
+/** What is said of one direct operation that failed. For one thread at a time. */
 final class DirectFailures {
 
     /** The first errors may be a deadlock or an administrator's cancel. */
@@ -129,6 +129,10 @@ final class DirectFailures {
 
     ThroughlineException denied(Denial denial, boolean mayBeStored) {
         return failed(mayBeStored, ErrorCode.ACCESS_DENIED, denial.what(), denial.wayOut());
+    }
+
+    ThroughlineException overloaded(String what, boolean mayBeStored) {
+        return failed(mayBeStored, ErrorCode.OVERLOADED, what, "Slow down and try again.");
     }
 
     ThroughlineException readOnly(boolean mayBeStored) {

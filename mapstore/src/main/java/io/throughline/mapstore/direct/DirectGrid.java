@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -124,6 +125,30 @@ public final class DirectGrid implements AutoCloseable {
                 ? config.file() + " has no map '" + name + "' under maps: it has "
                         + config.maps().stream().map(GridMapConfig::name).toList()
                 : config.missing(name);
+    }
+
+    /** Returns how many writes have been given to this shard and have no outcome yet. */
+    public int waitingWrites(String shard) {
+        return shards.all().stream()
+                .filter(each -> each.name().equals(shard))
+                .mapToInt(each -> each.writes().waiting())
+                .sum();
+    }
+
+    /** Refuses further writes, and returns when the others have their outcomes or have had their time. */
+    public void finishWrites() {
+        shards.all().forEach(shard -> shard.writes().refuseMore());
+        long end = System.nanoTime()
+                + config.fallback()
+                        .directTimeout()
+                        .plus(config.connections().socketTimeout())
+                        .toNanos();
+        // A write whose row has moved may join a lane that was idle a moment ago.
+        while (shards.all().stream().anyMatch(shard -> shard.writes().waiting() > 0)
+                && System.nanoTime() - end < 0
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 
     DirectShard shardOf(Table table, int partition) {

@@ -7,28 +7,29 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.table.DirectWrite;
-import io.throughline.mapstore.table.RowAddress;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** One write to one row, with the id that makes it one however often it is sent. Thread-safe. */
 public final class DirectOperation {
 
+    private static final AtomicLong MADE = new AtomicLong();
+
     private final DirectWrite write;
-    /** The clock of its attempts, wherever the row moves. */
-    private final ShardClock clock;
 
-    private volatile DirectShard shard;
+    /** Where the row was when the call began. Its clock is that of the attempts, wherever the row moves. */
+    private final DirectShard shard;
 
-    /** What was sent so far, while the operation changes lanes. */
-    private final AtomicReference<@Nullable Copies> handedOver = new AtomicReference<>();
+    /** An operation with a higher number was made, and so first sent, after this one's call had begun. */
+    private final long number = MADE.incrementAndGet();
 
     DirectOperation(DirectWrite write, DirectShard shard) {
         this.write = write;
         this.shard = shard;
-        this.clock = shard.clock();
     }
 
     /** Returns the key in a form that Hazelcast takes. It is immutable, and fit for a hash map. */
@@ -45,63 +46,57 @@ public final class DirectOperation {
         return shard.name();
     }
 
+    public int partition() {
+        return write.address().partition();
+    }
+
+    /** Returns the size of the value. */
+    public int bytes() {
+        return write.bytes();
+    }
+
     /** A try of this operation through the cache that gives up after this long. */
     public SentAttempt attempt(Duration timeout) {
-        long now = clock.now();
+        long now = shard.now();
         return new SentAttempt(new Attempt(now + timeout.toMillis(), write.id()), now);
     }
 
     /**
-     * Writes at the shard, or finds that the row has taken this operation already. Blocks.
+     * Writes at the shard, or finds that the row has taken this operation already. The result fails with a {@link RefusedException} if
+     * nothing was written and nothing will be, and with an {@link UnknownOutcomeException} if it may be written, now or later. Its callbacks
+     * run on a thread that other writes wait for.
      *
      * @param attempt what was sent through the cache before, and may still arrive; null where nothing was
-     * @throws RefusedException if nothing was written, and nothing will be
-     * @throws UnknownOutcomeException if it may be written, now or later
      */
+    public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending) {
+        return start(attempt, sending, false);
+    }
+
+    /** As {@link #start}, for one of the many keys of a call. Such a call limits its own writes, and they leave the queue to others. */
+    public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending, boolean ofMany) {
+        PendingWrite pending = new PendingWrite(write, number, new Copies(attempt).on(shard.clock()), sending, ofMany);
+        Objects.requireNonNullElse(shard.successorFor(write.address()), shard)
+                .writes()
+                .admit(pending);
+        return pending.result();
+    }
+
+    /** As {@link #start}, but blocks. */
     public DirectOutcome run(@Nullable SentAttempt attempt, Sending sending) {
-        DirectOutcome outcome = follow(attempt, sending);
-        Object column = outcome.current();
-        return column == null
-                ? outcome
-                : new DirectOutcome(outcome.applied(), write.address().value(column));
-    }
-
-    private DirectOutcome follow(@Nullable SentAttempt attempt, Sending sending) {
-        Copies earlier = handedOver.getAndSet(null);
-        Copies copies = earlier == null ? new Copies(attempt).on(clock) : earlier;
-        while (true) {
-            DirectShard asked = shard;
-            DirectOutcome outcome = asked.write(addressed(), copies, sending);
-            if (outcome != null) {
-                return outcome;
-            }
-            shard = Objects.requireNonNullElse(asked.successorFor(write.address()), asked);
-            if (sending.isInLane()) {
-                handedOver.set(copies);
-                throw new RowMovedException(shard());
-            }
+        try {
+            return start(attempt, sending).join();
+        } catch (CompletionException failed) {
+            throw failed.getCause() instanceof RuntimeException failure ? failure : failed;
         }
-    }
-
-    /** Errors name the shard that was asked last. */
-    private DirectWrite addressed() {
-        RowAddress row = write.address();
-        return new DirectWrite(
-                write.kind(),
-                new RowAddress(row.table(), row.key(), row.partition(), shard()),
-                write.value(),
-                write.expected(),
-                write.id(),
-                write.ttlMillis());
     }
 
     /** As {@link RowOperation#refused}. */
     public RefusedException refused(ErrorCode code, String what, String wayOut, @Nullable Throwable cause) {
-        return addressed().operation().refused(code, what, wayOut, cause);
+        return write.operation().refused(code, what, wayOut, cause);
     }
 
     /** As {@link RowOperation#unknown}. */
     public UnknownOutcomeException unknown(ErrorCode code, String what, String wayOut, @Nullable Throwable cause) {
-        return addressed().operation().unknown(code, what, wayOut, cause);
+        return write.operation().unknown(code, what, wayOut, cause);
     }
 }

@@ -1,8 +1,6 @@
 package io.throughline.mapstore.direct;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -20,21 +18,13 @@ public final class Sending {
     private final Duration timeout;
     private final long deadlineNanos;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.WAITING);
-    private final AtomicBoolean othersWait;
-    private final boolean inLane;
-    private final AtomicLong lockMetNanos = new AtomicLong();
+    private volatile long turnNanos;
 
     /** The time runs from here. */
     public Sending(Duration timeout) {
-        this(timeout, false);
-    }
-
-    /** @param othersWait behind this one, so that it must not wait for a locked row: {@link RowLockedException} */
-    public Sending(Duration timeout, boolean othersWait) {
-        this.othersWait = new AtomicBoolean(othersWait);
-        this.inLane = othersWait;
         this.timeout = timeout;
-        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.turnNanos = System.nanoTime();
+        this.deadlineNanos = turnNanos + timeout.toNanos();
     }
 
     /** True where nothing of it has been sent; then nothing will be. */
@@ -46,20 +36,13 @@ public final class Sending {
         return phase.compareAndSet(Phase.WAITING, Phase.SENT) || phase.get() == Phase.SENT;
     }
 
-    /** It has met a locked row. Returns for how long it has waited for that, elsewhere too. */
-    Duration meetsLock() {
-        long now = System.nanoTime();
-        return lockMetNanos.compareAndSet(0, now) ? Duration.ZERO : Duration.ofNanos(now - lockMetNanos.get());
+    /** Returns when a write first had its turn. The time before that says nothing about its shard. */
+    public long turnNanos() {
+        return turnNanos;
     }
 
-    /** Whether it has to make way for others now; the next time there are none. */
-    boolean makesWay() {
-        return othersWait.getAndSet(false);
-    }
-
-    /** Tells whether a lane runs it, which takes a {@link RowMovedException}. */
-    boolean isInLane() {
-        return inLane;
+    void hasItsTurn(long nanos) {
+        turnNanos = nanos;
     }
 
     Duration timeout() {

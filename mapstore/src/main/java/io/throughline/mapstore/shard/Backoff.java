@@ -10,10 +10,17 @@ public final class Backoff {
     private long next = FIRST_NANOS;
 
     public void pause() {
-        long until = System.nanoTime() + next;
-        for (long left = next; left > 0; left = until - System.nanoTime()) {
+        long nanos = nextNanos();
+        long until = System.nanoTime() + nanos;
+        for (long left = nanos; left > 0; left = until - System.nanoTime()) {
             LockSupport.parkNanos(this, left);
         }
+    }
+
+    /** Returns the length of the next pause, for a caller that waits without a thread. */
+    public long nextNanos() {
+        long nanos = next;
         next = Math.min(2 * next, LONGEST_NANOS);
+        return nanos;
     }
 }

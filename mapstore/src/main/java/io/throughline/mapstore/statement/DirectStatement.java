@@ -1,6 +1,7 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.DirectCopy;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.InterceptorMarks;
 import io.throughline.mapstore.table.PartitionChecks;
@@ -12,13 +13,14 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's own write to one row, in one round trip: BEGIN, the {@link CommitGuard}, a seal where an earlier copy of it may still be on its way, the
- * guarded write, what the row says now, COMMIT, and a look at the replication that the commit was released by.
+ * A client's own writes to one map, in one round trip: BEGIN, the {@link CommitGuard}, the guarded writes, a seal for each row that an earlier
+ * copy may still reach, what the rows say now, COMMIT, and a look at the replication that the commit was released by.
  *
  * <p>The row is the guard: there is no writer to be fenced. A later deadline refuses every copy with an earlier one.
  *
@@ -33,20 +35,33 @@ public record DirectStatement(
     }
 
     /**
-     * @param deadline later than that of every copy sent before
-     * @param seal whether there may be such copies: then none of them can apply once this has committed, whatever becomes
-     *     of the write itself
-     * @param forgottenFrom not written where the oldest operation that the row remembers was taken then or later: one of those
-     *     copies may have been taken before it, and forgotten
+     * Returns a reply for each copy.
+     *
+     * @param copies as {@link Table.DirectWrites#write} takes them
      */
-    public DirectReply write(Connection connection, DirectWrite write, long deadline, boolean seal, long forgottenFrom)
-            throws SQLException {
-        Table table = write.table();
-        Sql rows = seal ? table.directWrites().seal(write.address(), deadline, maxClockSkew) : Sql.of();
-        rows.then(table.directWrites().write(write, deadline, forgottenFrom, maxClockSkew));
+    public List<DirectReply> write(Connection connection, List<DirectCopy> copies) throws SQLException {
+        DirectWrite first = copies.get(0).write();
         // A remove has no value that an interceptor could change.
-        Sql marked = write.value() == null ? Sql.of("false") : marks.condition(connection, table.map());
-        Sql hold = holdsPartition ? PartitionChecks.hold(write.address()) : Sql.of();
+        return send(
+                connection,
+                copies,
+                first.value() == null
+                        ? Sql.of("false")
+                        : marks.condition(connection, first.table().map()));
+    }
+
+    /** Only seals the row, and reads what it has taken. The reply is that of a map which is left to the members. */
+    public DirectReply seal(Connection connection, DirectCopy copy) throws SQLException {
+        return send(connection, List.of(copy), Sql.of("true")).get(0);
+    }
+
+    private List<DirectReply> send(Connection connection, List<DirectCopy> copies, Sql marked) throws SQLException {
+        Table table = copies.get(0).write().table();
+        Sql rows = table.directWrites().write(copies, maxClockSkew);
+        Sql hold = holdsPartition
+                ? PartitionChecks.hold(
+                        copies.stream().map(copy -> copy.write().address()).toList())
+                : Sql.of();
         Sql sql = Sql.of("BEGIN")
                 .then(hold)
                 .then(Sql.of(check(table, marked)))
@@ -57,7 +72,7 @@ public record DirectStatement(
         try (PreparedStatement statement = sql.prepare(connection)) {
             statement.execute();
             hold.skipToLastResult(statement);
-            return reply(statement, table, rows, seal);
+            return replies(statement, table, rows, copies);
         }
     }
 
@@ -69,8 +84,13 @@ public record DirectStatement(
                 + " AS marked) AS map, " + guard.inspect(List.of(table));
     }
 
-    /** The results are, in order: BEGIN, the guard, the seal where there is one, the write, the row, COMMIT, the replication. */
-    private DirectReply reply(PreparedStatement statement, Table table, Sql rows, boolean seal) throws SQLException {
+    /** What the last statement of the writes says about one row. */
+    private record Row(
+            boolean taken, long notBefore, @Nullable Object column, List<Long> attempts, long now) {}
+
+    /** The results are, in order: BEGIN, the guard, the writes and seals, the rows, COMMIT, the replication. */
+    private List<DirectReply> replies(PreparedStatement statement, Table table, Sql writes, List<DirectCopy> copies)
+            throws SQLException {
         statement.getMoreResults();
         Obstacle obstacle;
         boolean intercepted;
@@ -82,28 +102,44 @@ public record DirectStatement(
             marked = row.getBoolean(3);
         }
         limit.impose().skipToLastResult(statement);
-        rows.skipToLastResult(statement);
+        writes.skipToLastResult(statement);
+        List<Row> rows = new ArrayList<>(copies.size());
         try (ResultSet row = statement.getResultSet()) {
-            row.next();
-            boolean taken = row.getBoolean(1);
-            long notBefore = row.getLong(2);
-            Object column = table.valueType().column().read(row, 3);
-            List<Long> attempts = attempts(row.getArray(4));
-            long now = row.getLong(5);
-            statement.getMoreResults(); // SET CONSTRAINTS
-            limit.lift().skipToLastResult(statement);
-            statement.getMoreResults(); // COMMIT
-            statement.getMoreResults();
-            try (ResultSet after = statement.getResultSet()) {
-                // Without a seal, a write that the row has not taken has changed nothing.
-                boolean durable = (taken || seal)
-                        && obstacle == Obstacle.NONE
-                        && !CancelledWait.warnedOf(statement)
-                        && guard.confirm(statement.getConnection(), after);
-                return new DirectReply(taken, notBefore, column, attempts, now, obstacle, intercepted, marked, durable);
-            } catch (SQLException failure) {
-                throw CommitGuard.failedAfterCommit(failure);
+            while (row.next()) {
+                rows.add(new Row(
+                        row.getBoolean(1),
+                        row.getLong(2),
+                        table.valueType().column().read(row, 3),
+                        attempts(row.getArray(4)),
+                        row.getLong(5)));
             }
+        }
+        // Without a seal, a write that its row has not taken has changed nothing.
+        boolean changed = rows.stream().anyMatch(Row::taken) || copies.stream().anyMatch(DirectCopy::seal);
+        boolean durable = changed && obstacle == Obstacle.NONE && isDurable(statement);
+        return rows.stream()
+                .map(row -> new DirectReply(
+                        row.taken(),
+                        row.notBefore(),
+                        row.column(),
+                        row.attempts(),
+                        row.now(),
+                        obstacle,
+                        intercepted,
+                        marked,
+                        durable))
+                .toList();
+    }
+
+    private boolean isDurable(PreparedStatement statement) throws SQLException {
+        statement.getMoreResults(); // SET CONSTRAINTS
+        limit.lift().skipToLastResult(statement);
+        statement.getMoreResults(); // COMMIT
+        statement.getMoreResults();
+        try (ResultSet after = statement.getResultSet()) {
+            return !CancelledWait.warnedOf(statement) && guard.confirm(statement.getConnection(), after);
+        } catch (SQLException failure) {
+            throw CommitGuard.failedAfterCommit(failure);
         }
     }
 

@@ -47,6 +47,22 @@ public record DirectWrite(
         return address.table();
     }
 
+    /** Returns the size of the value. */
+    public int bytes() {
+        return value == null ? 0 : value.bytes();
+    }
+
+    /** Returns this write for a row that has moved. */
+    public DirectWrite on(String shard) {
+        return new DirectWrite(
+                kind,
+                new RowAddress(table(), address.key(), address.partition(), shard),
+                value,
+                expected,
+                id,
+                ttlMillis);
+    }
+
     /** Describes this write for its errors. */
     public RowOperation operation() {
         return address.operation(kind.verb());

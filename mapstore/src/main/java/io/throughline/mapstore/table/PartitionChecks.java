@@ -12,9 +12,22 @@ public final class PartitionChecks {
         return !table.config().hasUserTable();
     }
 
-    /** Returns the first statement of a write. */
-    public static Sql hold(RowAddress row) {
-        return Sql.of("SELECT throughline.hold_partition(?::integer)").with(row.partition());
+    /**
+     * Returns the first statements of a write. Holding one partition holds the routes, and so all others. They are checked in a statement of
+     * their own, whose snapshot is taken after that.
+     */
+    public static Sql hold(List<RowAddress> rows) {
+        Sql hold = Sql.of("SELECT throughline.hold_partition(?::integer)")
+                .with(rows.get(0).partition());
+        return rows.size() == 1
+                ? hold
+                : hold.then(Sql.of("SELECT throughline.require_partitions(?::integer[])")
+                        .withArray(
+                                "int4",
+                                rows.stream()
+                                        .map(RowAddress::partition)
+                                        .distinct()
+                                        .toArray()));
     }
 
     /**

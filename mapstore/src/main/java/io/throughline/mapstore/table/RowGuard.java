@@ -1,5 +1,7 @@
 package io.throughline.mapstore.table;
 
+import java.util.List;
+
 /**
  * The conditions by which a row of {@code entries} takes each operation only once (docs/internals/attempts.md). They are the same for an attempt
  * through a member and for a client's direct write. They stand in the update branch of an upsert, where {@code excluded} is the new row
@@ -18,6 +20,17 @@ public final class RowGuard {
     static final String NOT_FORGOTTEN = "coalesce(row.attempts[" + REMEMBERED + "], 0) < ?";
 
     private RowGuard() {}
+
+    /**
+     * Returns {@link #NOT_FORGOTTEN} for a batch. The update branch sees only the table's columns, so it finds each row's time by the id.
+     *
+     * @param id SQL for the id of the new row's operation
+     */
+    static Sql notForgotten(List<DirectCopy> copies, String id) {
+        return Sql.of(NOT_FORGOTTEN.replace("?", "(?::bigint[])[array_position(?::bigint[], " + id + ")]"))
+                .withNumbers(copies, DirectCopy::forgottenFrom)
+                .withNumbers(copies, copy -> copy.write().id());
+    }
 
     /** Returns SQL for what the row remembers of the operation with this id. */
     static String takenNow(String id) {

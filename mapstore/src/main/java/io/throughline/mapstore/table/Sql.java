@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,11 @@ public final class Sql {
                 elements,
                 (statement, index) ->
                         statement.setArray(index, statement.getConnection().createArrayOf(elementType, elements)));
+    }
+
+    /** Adds a {@code bigint[]} with one number for each item. */
+    <T> Sql withNumbers(List<T> items, Function<T, Long> number) {
+        return withArray("int8", items.stream().map(number).toArray(Long[]::new));
     }
 
     /** Adds the first row ids of two pages, for {@code ctid >= ?::tid AND ctid < ?::tid}. */

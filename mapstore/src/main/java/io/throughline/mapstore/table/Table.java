@@ -253,16 +253,14 @@ public interface Table {
     /** A client's writes. A row refuses a write whose deadline is not later than that of the last one it took. */
     interface DirectWrites {
 
-        /** Makes the row refuse all copies of the write that have an earlier deadline. */
-        Sql seal(RowAddress row, long deadline, Duration maxClockSkew);
-
         /**
-         * Writes if {@link SqlTerms#MAY_WRITE}. The last statement returns one row: whether the row has taken this write, the latest
-         * deadline that it has seen, its value, the operations that it remembers, and the shard's time.
+         * Writes each row if {@link SqlTerms#MAY_WRITE}, and seals those that ask for it. The last statement returns a row for each copy, in
+         * their order: whether the row has taken this write, the latest deadline that it has seen, its value, the operations that it
+         * remembers, and the shard's time.
          *
-         * @param forgottenFrom nothing is written if the oldest operation that the row remembers was taken at this time or later
+         * @param copies one conditional write, or writes of one other kind with distinct keys in ascending order
          */
-        Sql write(DirectWrite write, long deadline, long forgottenFrom, Duration maxClockSkew);
+        Sql write(List<DirectCopy> copies, Duration maxClockSkew);
     }
 
     /**

@@ -49,10 +49,10 @@ public final class UserBatches implements Table.Batches {
 
     @Override
     public Sql put(List<RowWrite> rows) {
-        return merge(rows, SqlTerms.MAY_WRITE);
+        return merge(layout, statements, rows, SqlTerms.MAY_WRITE);
     }
 
-    private Sql merge(List<RowWrite> rows, String condition) {
+    static Sql merge(UserLayout layout, UserStatements statements, List<RowWrite> rows, String condition) {
         Sql sql = Sql.of();
         rows.stream()
                 .collect(Collectors.groupingBy(
@@ -80,7 +80,7 @@ public final class UserBatches implements Table.Batches {
     @Override
     public Sql attempt(List<RowWrite> rows, Duration maxClockSkew) {
         return BoundArrays.bind(layout, rows, arrays -> statements.admit(arrays, SqlTerms.NOW, maxClockSkew, ""))
-                .then(merge(rows, statements.admitted()))
+                .then(merge(layout, statements, rows, statements.admitted()))
                 .then(BoundArrays.bind(
                         layout, rows, arrays -> statements.remember(arrays, statements.tookPut(), false)))
                 .then(outcomes(rows, maxClockSkew));

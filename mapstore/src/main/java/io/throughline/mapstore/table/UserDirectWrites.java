@@ -1,6 +1,5 @@
 package io.throughline.mapstore.table;
 
-import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.config.TableShape.Column;
 import java.time.Duration;
 import java.util.List;
@@ -13,46 +12,58 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
     /** A guard is purged after {@code attempts.tombstone-retention}, which is at least a minute. An older write may have lost its guard. */
     private static final String EARLIEST = SqlTerms.NOW + " - 60000";
 
+    /** {@link UserStatements#admit} locks every guard, also one that refuses. The seal follows, and changes only those. */
     @Override
-    public Sql seal(RowAddress row, long deadline, Duration maxClockSkew) {
-        return Sql.of("""
-                INSERT INTO %s AS row (table_name, key, not_before, written_at)
-                SELECT %s, ?, given.deadline - 1, clock_timestamp() FROM (VALUES (?::bigint)) AS given (deadline)
-                WHERE given.deadline <= %s
-                ON CONFLICT (table_name, key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
-                WHERE row.not_before < excluded.not_before""".formatted(statements.guards(), statements.tableName(), UserStatements.latest(maxClockSkew)))
-                .with(row.key().text())
-                .with(deadline);
-    }
-
-    @Override
-    public Sql write(DirectWrite write, long deadline, long forgottenFrom, Duration maxClockSkew) {
-        RowWrite row = new RowWrite(write.address(), write.value(), new Attempt(deadline, write.id()));
-        return bind(row, arrays -> statements.admit(arrays, EARLIEST, maxClockSkew, " AND " + RowGuard.NOT_FORGOTTEN))
-                .with(forgottenFrom)
-                .then(writeAndRemember(write, row))
+    public Sql write(List<DirectCopy> copies, Duration maxClockSkew) {
+        List<RowWrite> rows = copies.stream().map(DirectCopy::row).toList();
+        Sql notForgotten = RowGuard.notForgotten(copies, "excluded.admitted[1]");
+        return bind(rows, arrays -> statements.admit(arrays, EARLIEST, maxClockSkew, " AND " + notForgotten.text()))
+                .withParametersOf(notForgotten)
+                .then(writeAndRemember(copies.get(0).write(), rows))
                 .then(deferredTriggers())
-                .then(bind(row, this::outcome));
+                .then(seal(
+                        copies.stream()
+                                .filter(DirectCopy::seal)
+                                .map(DirectCopy::row)
+                                .toList(),
+                        maxClockSkew))
+                .then(bind(rows, this::outcome));
     }
 
-    private Sql writeAndRemember(DirectWrite write, RowWrite row) {
-        List<Column> columns = BoundArrays.fieldsOf(row).columns();
-        return switch (write.kind()) {
+    private Sql seal(List<RowWrite> rows, Duration maxClockSkew) {
+        return rows.isEmpty()
+                ? Sql.of()
+                : bind(rows, arrays -> """
+                INSERT INTO %s AS row (table_name, key, not_before, written_at)
+                SELECT %s, batch.key::text, batch.deadline - 1, clock_timestamp() FROM unnest(%s, %s) AS batch (key, deadline)
+                WHERE batch.deadline <= %s
+                ON CONFLICT (table_name, key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
+                WHERE row.not_before < excluded.not_before""".formatted(
+                                statements.guards(),
+                                statements.tableName(),
+                                arrays.keys(),
+                                arrays.deadlines(),
+                                UserStatements.latest(maxClockSkew)));
+    }
+
+    private Sql writeAndRemember(DirectWrite first, List<RowWrite> rows) {
+        List<Column> columns = BoundArrays.fieldsOf(rows.get(0)).columns();
+        return switch (first.kind()) {
             case PUT ->
-                bind(row, arrays -> statements.merge(arrays, columns, statements.admitted()))
+                UserBatches.merge(layout, statements, rows, statements.admitted())
                         .then(deferredTriggers())
-                        .then(remember(row, statements.tookPut()));
+                        .then(remember(rows, statements.tookPut()));
             case REMOVE ->
-                bind(row, arrays -> statements.delete(arrays, statements.admitted()))
+                bind(rows, arrays -> statements.delete(arrays, statements.admitted()))
                         .then(deferredTriggers())
-                        .then(remember(row, "NOT " + statements.hasRow("")));
+                        .then(remember(rows, "NOT " + statements.hasRow("")));
             case PUT_IF_ABSENT ->
-                rememberIfReturned(row, bind(row, arrays -> statements.insertIfAbsent(arrays, columns)));
+                rememberIfReturned(rows, bind(rows, arrays -> statements.insertIfAbsent(arrays, columns)));
             case REPLACE ->
                 rememberIfReturned(
-                        row,
-                        bind(row, arrays -> statements.replace(arrays, columns))
-                                .with(Objects.requireNonNull(write.expected()).column()));
+                        rows,
+                        bind(rows, arrays -> statements.replace(arrays, columns))
+                                .with(Objects.requireNonNull(first.expected()).column()));
         };
     }
 
@@ -61,23 +72,24 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
         return Sql.of("SET CONSTRAINTS ALL IMMEDIATE");
     }
 
-    private Sql rememberIfReturned(RowWrite row, Sql write) {
+    private Sql rememberIfReturned(List<RowWrite> rows, Sql write) {
         Sql remember =
-                remember(row, "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)");
+                remember(rows, "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)");
         return write.between("WITH throughline_written AS (", ")\n" + remember.text())
                 .withParametersOf(remember);
     }
 
-    private Sql remember(RowWrite row, String taken) {
-        return bind(row, arrays -> statements.remember(arrays, taken, true));
+    private Sql remember(List<RowWrite> rows, String taken) {
+        return bind(rows, arrays -> statements.remember(arrays, taken, true));
     }
 
     private String outcome(UserStatements.Arrays arrays) {
         return """
                 SELECT batch.id = ANY (coalesce(row.attempts, '{}')), coalesce(row.not_before, 0),
                     (SELECT %s FROM %s WHERE %s = batch.key), row.attempts, %s
-                FROM unnest(%s, %s) AS batch (key, id)
-                LEFT JOIN LATERAL (SELECT * FROM %s AS row WHERE %s OFFSET 0) AS row ON true""".formatted(
+                FROM unnest(%s, %s) WITH ORDINALITY AS batch (key, id, number)
+                LEFT JOIN LATERAL (SELECT * FROM %s AS row WHERE %s OFFSET 0) AS row ON true
+                ORDER BY batch.number""".formatted(
                         layout.document(),
                         layout.table(),
                         layout.key(),
@@ -88,7 +100,7 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
                         statements.isGuard());
     }
 
-    private Sql bind(RowWrite row, Function<BoundArrays, String> text) {
-        return BoundArrays.bind(layout, List.of(row), text);
+    private Sql bind(List<RowWrite> rows, Function<BoundArrays, String> text) {
+        return BoundArrays.bind(layout, rows, text);
     }
 }

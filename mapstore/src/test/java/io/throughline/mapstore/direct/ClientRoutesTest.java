@@ -1,7 +1,6 @@
 package io.throughline.mapstore.direct;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -74,8 +73,7 @@ class ClientRoutesTest {
         List<String> copy = database.query(SOURCE, "SELECT entries FROM kv.entries");
 
         var replaced = CompletableFuture.supplyAsync(() -> replace.run(attempt, new Sending(PATIENCE)));
-        await().atMost(PATIENCE)
-                .until(() -> replaced.isDone() || replace.shard().equals(RECEIVER));
+        await().atMost(PATIENCE).until(() -> replaced.isDone() || client.waitingWrites(RECEIVER) == 1);
         assertThat(replaced).isNotDone();
         move.publish();
 
@@ -111,14 +109,11 @@ class ClientRoutesTest {
 
         StepwiseMove.ofAll(database, SOURCE, RECEIVER)
                 .decide(() -> awaitFailure(
-                        () -> kv.remove(key).run(null, new Sending(Duration.ofMillis(400), true)),
-                        "a move between shards"))
+                        () -> kv.remove(key).run(null, new Sending(Duration.ofMillis(400))), "a move between shards"))
                 .publish();
         run(kv.put(key, "second"));
 
-        Sending inLane = new Sending(PATIENCE, true);
-        assertThatThrownBy(() -> put.run(ofFastClock, inLane)).isInstanceOf(RowMovedException.class);
-        assertThat(put.run(ofFastClock, inLane).applied()).isTrue();
+        assertThat(put.run(ofFastClock, new Sending(PATIENCE)).applied()).isTrue();
         assertThat(read(key, 1, PATIENCE)).isEqualTo("second");
     }
 

@@ -112,14 +112,14 @@ class DirectShardTest {
                     .isEqualTo(DirectOutcome.APPLIED);
             DirectOutcome there = run(write(Kind.PUT_IF_ABSENT, map, "k", two.get(1), null), null, sending());
             assertThat(there.applied()).isFalse();
-            assertThat(there.current()).isEqualTo(two.get(0));
+            ValueType type = ValueType.of(config.map(map).orElseThrow().valueFormat());
+            assertThat(there.current()).isEqualTo(type.fromColumn(two.get(0)));
             assertThat(run(write(Kind.REPLACE, map, "k", two.get(0), two.get(1)), null, sending())
                             .applied())
                     .isFalse();
             assertThat(run(write(Kind.REPLACE, map, "k", two.get(1), two.get(0)), null, sending())
                             .applied())
                     .isTrue();
-            ValueType type = ValueType.of(config.map(map).orElseThrow().valueFormat());
             assertThat(read(shard, map, "k")).isEqualTo(type.fromColumn(two.get(1)));
             run(write(Kind.PUT, map, "k", two.get(0), null), null, sending());
             assertThat(read(shard, map, "k")).isEqualTo(type.fromColumn(two.get(0)));
@@ -329,7 +329,7 @@ class DirectShardTest {
             hosts.put(SHARD, List.of(proxy.address()));
             try (DirectShard far = shard(configOver(hosts))) {
                 DirectWrite before = write(Kind.PUT, "kv", "late", "before", null);
-                far.write(before, new Copies(null), sending());
+                new DirectOperation(before, far).run(null, sending());
                 for (Kind kind : new Kind[] {Kind.PUT, Kind.REMOVE}) {
                     lateCopy(proxy, far, kind);
                 }
@@ -340,7 +340,7 @@ class DirectShardTest {
     private void lateCopy(FaultProxy proxy, DirectShard far, Kind kind) throws Exception {
         put("late", "built upon");
         Held held = proxy.holdToServer();
-        far.write(write(kind, "kv", "late", kind == Kind.PUT ? "A" : null, null), new Copies(null), sending());
+        new DirectOperation(write(kind, "kv", "late", kind == Kind.PUT ? "A" : null, null), far).run(null, sending());
         assertThat(held.hasBytes()).isTrue();
         assertThat(row("coalesce(value, 'none')", "late")).isEqualTo(kind == Kind.PUT ? "A" : "none");
         database.execute(SHARD, "UPDATE kv.entries SET value = 'plain put of B' WHERE key = 'late'");
@@ -372,16 +372,14 @@ class DirectShardTest {
         hosts.put(SHARD, hosts.get("shard-2"));
         hosts.put("shard-2", first);
         try (DirectShard astray = shard(configOver(hosts))) {
-            assertThatThrownBy(() -> astray.write(
-                            write(Kind.PUT, "kv", "astray", "v", null),
-                            new Copies(null),
-                            new Sending(Duration.ofSeconds(2))))
+            assertThatThrownBy(() -> new DirectOperation(write(Kind.PUT, "kv", "astray", "v", null), astray)
+                            .run(null, new Sending(Duration.ofSeconds(2))))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("the hosts of shard-1 lead to shard-2");
         }
     }
 
     private DirectOutcome run(DirectWrite write, @Nullable SentAttempt attempt, Sending sending) {
-        return Objects.requireNonNull(shard.write(write, new Copies(attempt), sending));
+        return new DirectOperation(write, shard).run(attempt, sending);
     }
 }

@@ -199,7 +199,7 @@ class StatementVectorsTest {
         ColumnValue expected = row.checkExpected(value(table, "[0]"));
         List<Key> keys = List.of(row.key());
 
-        add(statements, "seal", table.directWrites().seal(row, DEADLINE, MAX_SKEW));
+        RowAddress other = RowAddress.of(Verb.PUT, table, table.keyType().parse("0".repeat(31) + "6"), 9, "shard-1");
         for (Kind kind : Kind.values()) {
             DirectWrite write = new DirectWrite(
                     kind,
@@ -208,12 +208,21 @@ class StatementVectorsTest {
                     kind == Kind.REPLACE ? expected : null,
                     42,
                     kind == Kind.PUT || kind == Kind.PUT_IF_ABSENT ? 60_000 : 0);
-            add(statements, lowerCase(kind), table.directWrites().write(write, DEADLINE, 1000, MAX_SKEW));
+            DirectCopy sealed = new DirectCopy(write, DEADLINE, true, 1000);
+            if (kind.conditional()) {
+                add(statements, lowerCase(kind), table.directWrites().write(List.of(sealed), MAX_SKEW));
+            } else {
+                DirectWrite second = new DirectWrite(
+                        kind, other, kind == Kind.REMOVE ? null : other.check(value(table, written)), null, 44);
+                List<DirectCopy> batch = List.of(sealed, new DirectCopy(second, DEADLINE + 1, false, Long.MAX_VALUE));
+                add(statements, "batch_" + lowerCase(kind), table.directWrites().write(batch, MAX_SKEW));
+            }
         }
         add(statements, "read", table.reads().values(keys));
         add(statements, "read_on_standby", table.reads().valuesOnStandby(keys, "900"));
         if (map.isPlain()) {
-            add(statements, "hold", PartitionChecks.hold(row));
+            add(statements, "hold", PartitionChecks.hold(List.of(row)));
+            add(statements, "batch_hold", PartitionChecks.hold(List.of(row, other)));
             add(
                     statements,
                     "checked_read",
@@ -231,9 +240,7 @@ class StatementVectorsTest {
             add(
                     statements,
                     "long_key",
-                    table.directWrites()
-                            .seal(ofLongKey, DEADLINE, MAX_SKEW)
-                            .then(table.directWrites().write(put, DEADLINE, 1000, MAX_SKEW)));
+                    table.directWrites().write(List.of(new DirectCopy(put, DEADLINE, true, 1000)), MAX_SKEW));
         }
     }
 

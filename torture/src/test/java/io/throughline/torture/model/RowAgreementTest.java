@@ -10,6 +10,7 @@ import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.WriteStatement;
+import io.throughline.mapstore.table.DirectCopy;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.DirectWrite.Kind;
 import io.throughline.mapstore.table.InterceptorMarks;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -133,27 +135,47 @@ class RowAgreementTest {
         Map<String, Row> given = given(DIRECT_ROWS);
         DirectStatement statement = new DirectStatement(SKEW, CommitGuard.STANDBYS, new InterceptorMarks());
         Map<String, Row> expected = new HashMap<>();
+        Map<Boolean, List<DirectCopy>> batches = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
         int taken = 0;
         for (Map.Entry<String, Row> entry : given.entrySet()) {
             Row row = entry.getValue();
             boolean removes = random.chance();
             long id = random.id();
-            long deadline = Math.abs(random.deadline(row));
-            boolean seal = random.chance();
-            long forgottenFrom = random.forgottenFrom();
-            RowRules.Written written = rules.direct(row, removes, id, deadline, seal, forgottenFrom, now);
-            DirectReply reply = statement.write(
-                    shard.connection(), direct(entry.getKey(), removes, id), deadline, seal, forgottenFrom);
-            assertThat(reply.taken())
-                    .as("%s, id %d, deadline %d, seal %s, forgotten from %d", row, id, deadline, seal, forgottenFrom)
-                    .isEqualTo(written.row().hasTaken(id));
+            DirectCopy copy = new DirectCopy(
+                    direct(entry.getKey(), removes, id),
+                    Math.abs(random.deadline(row)),
+                    random.chance(),
+                    random.forgottenFrom());
+            RowRules.Written written =
+                    rules.direct(row, removes, id, copy.deadline(), copy.seal(), copy.forgottenFrom(), now);
             expected.put(entry.getKey(), written.row());
             taken += written.applied() ? 1 : 0;
+            // The ids of a batch are distinct, as random ones are.
+            List<DirectCopy> batch = Objects.requireNonNull(batches.get(removes));
+            if (batch.stream().anyMatch(other -> other.write().id() == id)) {
+                send(statement, batch, expected);
+            }
+            batch.add(copy);
+        }
+        for (List<DirectCopy> batch : batches.values()) {
+            send(statement, batch, expected);
         }
         Map<String, Row> rows = shard.rows(now);
         given.forEach(
                 (key, row) -> assertThat(found(rows, key)).as(row.toString()).isEqualTo(expected.get(key)));
         assertThat(taken).isBetween(DIRECT_ROWS / 5, DIRECT_ROWS * 4 / 5);
+    }
+
+    private void send(DirectStatement statement, List<DirectCopy> batch, Map<String, Row> expected)
+            throws SQLException {
+        List<DirectReply> replies = statement.write(shard.connection(), batch);
+        for (int index = 0; index < batch.size(); index++) {
+            DirectWrite write = batch.get(index).write();
+            assertThat(replies.get(index).taken())
+                    .as(batch.get(index).toString())
+                    .isEqualTo(found(expected, write.address().key().text()).hasTaken(write.id()));
+        }
+        batch.clear();
     }
 
     /** What the model found, on the real row: docs/internals/model.md. */
@@ -164,10 +186,13 @@ class RowAgreementTest {
         RowWrite attempt = new RowWrite(AgreementShard.row("key"), AFTER, new Attempt(now + 50_000, 2));
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.APPLIED);
         for (long id = 4; id <= 8; id += 2) {
-            statement.write(shard.connection(), direct("key", false, id), now + id, false, Long.MAX_VALUE);
+            statement.write(
+                    shard.connection(),
+                    List.of(new DirectCopy(direct("key", false, id), now + id, false, Long.MAX_VALUE)));
         }
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.REPEATED);
-        statement.write(shard.connection(), direct("key", true, 10), now + 10, false, Long.MAX_VALUE);
+        statement.write(
+                shard.connection(), List.of(new DirectCopy(direct("key", true, 10), now + 10, false, Long.MAX_VALUE)));
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.APPLIED);
     }
 
