@@ -54,6 +54,11 @@ class GridUnderTest:
         finally:
             self._signal(member, signal.SIGCONT)
 
+    def kill_members(self) -> None:
+        """The grid's supervisor starts them again."""
+        for member in self.members:
+            self._signal(member, signal.SIGKILL)
+
     def _signal(self, member: str, number: signal.Signals) -> None:
         """Ids are given again: this one must still be a member of this grid."""
         pid = self.member_pids[member]

@@ -255,9 +255,7 @@ def test_what_is_cancelled_may_be_stored_where_its_commit_has_run(row: Row, shar
     queries = ["BEGIN", insert, *(["COMMIT", cancelled] if committed else [cancelled, "COMMIT"])]
     with row.shard._pool.connection() as connection:
         with pytest.raises(psycopg.errors.QueryCanceled) as failure:
-            connection.in_one_round_trip(
-                [sql.SQL(query) for query in queries], {"key": row.key, "partition": row.partition}
-            )
+            connection.in_one_round_trip([(sql.SQL(query), {"key": row.key, "partition": row.partition}) for query in queries])
         kind = FailureKind.of_write(failure.value, connection.info.transaction_status)
         connection.roll_back()
     assert kind is (FailureKind.MAYBE_STORED if committed else FailureKind.NOT_STORED)

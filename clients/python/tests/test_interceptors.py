@@ -1,7 +1,7 @@
 """A map that is marked as having interceptors. Members set that mark in SerializedMapsTest of grid-client."""
 
 import pytest
-from conftest import PATIENT
+from conftest import PATIENT, fresh_key
 from throughline import Decision, Reading, RefusedError, ServedBy
 
 
@@ -29,6 +29,13 @@ def test_members_serve_every_value(open_resilient, kv, key):
     assert map.replace(key, "other", "two") == Decision(False, "one")
     assert map.replace(key, "one", "two") == Decision(True, None)
     assert map.get(key) == Reading("two", ServedBy.CACHE)
+
+
+def test_direct_puts_are_refused(open_resilient, shards):
+    entries = {fresh_key(): "unseen" for _ in range(10)}
+    with pytest.raises(RefusedError, match="MAP_INTERCEPTED"):
+        open_resilient().map("kv").put_all_direct(entries)
+    assert shards.values("kv", entries) == {}
 
 
 def test_a_put_that_no_member_takes_is_refused_and_never_stored(open_resilient, kv, shards, key):

@@ -1,126 +1,219 @@
-"""How the cache is told that rows have changed: at once, again where that failed, and so many at most."""
+"""How the cache is told that rows have changed: with one message for each member, again where that failed, and so many at most."""
 
-import time
-from collections import Counter
-from typing import Iterator
+import json
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
 
 import pytest
-from hazelcast.errors import ClientOfflineError
+from conftest import PATIENT, Open, fresh_key
+from hazelcast import HazelcastClient
+from hazelcast.errors import ClientOfflineError, HazelcastError
 from hazelcast.future import Future as CacheFuture
+from hazelcast.protocol.client_message import Frame, InboundMessage
+from hazelcast.serialization.data import Data
+from test_breaker import Clock
+from test_key_formats import eventually
+from test_statement_vectors import serialized_string
+from throughline import evictor
+from throughline.evictor import Evicted, Evictor
 from throughline.invalidations import Invalidations
 from throughline.overlay import Overlay
-from throughline.timeouts import Timeouts
-
-from test_breaker import Clock
 
 TIME_TO_LIVE = 5
+DONE, WAITING, FAILED = Evicted.DONE, Evicted.WAITING, Evicted.FAILED
 
 
-class Cache:
-    """Answers an evict when the test says so."""
+class Members:
+    """They answer when the test says so. A key's partition is its first letter, and that is also the name of its first owner."""
 
     name = "kv"
 
     def __init__(self) -> None:
-        self.under_way: "dict[str, list[CacheFuture[bool]]]" = {}
-        self.sent: "Counter[str]" = Counter()
-        self.offline = False
+        self.calls: list[tuple[str, list[str], CacheFuture[Any]]] = []
+        self.moved: dict[str, str] = {}
+        self.is_connected = True
+        self.are_new = True
 
-    def evict(self, key: str) -> "CacheFuture[bool]":
-        if self.offline:
-            raise ClientOfflineError()
-        self.sent[key] += 1
-        future: "CacheFuture[bool]" = CacheFuture()
-        self.under_way.setdefault(key, []).append(future)
-        return future
+    def prepare(self, key: str) -> tuple[str, str]:
+        return key, key[0]
 
-    def answer(self, key: str) -> None:
-        self.under_way[key].pop(0).set_result(True)
+    def owner(self, partition: str) -> str:
+        return self.moved.get(partition, partition)
 
-    def fail(self, key: str) -> None:
-        self.under_way[key].pop(0).set_exception(ClientOfflineError(), None)
+    def takes_many(self, member: str) -> bool:
+        return self.are_new
+
+    def evict(self, key: str) -> "CacheFuture[Any]":
+        return self.evict_many("single", [key])
+
+    def evict_many(self, member: str, keys: list[str]) -> "CacheFuture[Any]":
+        self.calls.append((member, keys, CacheFuture()))
+        return self.calls[-1][2]
+
+    @property
+    def under_way(self) -> list[tuple[str, list[str]]]:
+        return [(member, keys) for member, keys, _ in self.calls]
+
+    def answer(self, *outcomes: int) -> None:
+        self.calls.pop(0)[2].set_result(outcomes)
+
+    def fail(self, error: Exception) -> None:
+        self.calls.pop(0)[2].set_exception(error, None)
 
 
 class Told:
-    def __init__(self, pauses: Timeouts) -> None:
+    def __init__(self) -> None:
         self.clock = Clock()
-        self.cache = Cache()
+        self.members = Members()
         self.overlay = Overlay(TIME_TO_LIVE, self.clock)
-        self.of = Invalidations(self.cache, self.overlay, pauses, self.clock).of
+        self.closed = False
+        self._sweeps: list[Callable[[], None]] = []
+        invalidations = Invalidations(self.members, self.overlay, self, self.clock)
+        self.of, self.of_all = invalidations.of, invalidations.of_all
 
-    def await_sent(self, key: str, times: int) -> None:
-        until = time.monotonic() + 5
-        while self.cache.sent[key] < times or not self.cache.under_way.get(key):
-            assert time.monotonic() < until
-            time.sleep(0.002)
+    def start(self, sweep: Callable[[], None]) -> bool:
+        self._sweeps.append(sweep)
+        return not self.closed
+
+    def sweep_after(self, seconds: float) -> None:
+        self.clock.seconds += seconds
+        self._sweeps.pop()()
 
 
 @pytest.fixture
-def told() -> Iterator[Told]:
-    pauses = Timeouts(0.02)
-    yield Told(pauses)
-    pauses.close()
+def told() -> Told:
+    return Told()
 
 
-def test_a_write_waits_for_the_answer_to_its_evict(told: Told):
+def test_a_key_stays_in_the_overlay_until_its_answer_and_for_one_more_time_to_live(told: Told):
     answer = told.of("a")
+    told.sweep_after(2 * TIME_TO_LIVE)
     assert "a" in told.overlay and not answer.done()
-    told.cache.answer("a")
+    told.members.answer(DONE)
     assert answer.done() and "a" in told.overlay
     told.clock.seconds += TIME_TO_LIVE
     assert "a" not in told.overlay
 
 
-def test_each_write_sends_its_own_at_once(told: Told):
-    answers = [told.of("a") for _ in range(5)]
-    assert told.cache.sent["a"] == 5
-    for answer in answers[:-1]:
-        told.cache.answer("a")
-    assert [answer.done() for answer in answers] == [True] * 4 + [False]
-    told.clock.seconds += 2 * TIME_TO_LIVE
-    assert "a" in told.overlay, "the last is under way"
-    told.cache.answer("a")
-    assert answers[-1].done()
+def test_keys_share_a_message_and_a_key_that_was_sent_is_sent_again_for_a_later_write(told: Told):
+    first = told.of_all(["a1", "b1", "a2"])
+    later = [told.of(key) for key in ("a1", "a3", "a1")]
+    assert told.members.under_way == [("a", ["a1", "a2"]), ("b", ["b1"])]
+    told.members.answer(DONE, DONE)
+    assert first["a1"].done() and not any(answer.done() for answer in later)
+    assert told.members.under_way == [("b", ["b1"]), ("a", ["a1", "a3"])]
+
+
+def test_a_key_that_waits_at_its_member_goes_into_the_next_message(told: Told):
+    answers = told.of_all(["a1", "a2"])
+    later = told.of("a1")
+    told.members.answer(WAITING, DONE)
+    assert told.members.under_way == [("a", ["a1"])] and not answers["a1"].done()
+    told.members.answer(DONE)
+    assert answers["a1"].done() and later.done()
 
 
 def test_one_that_fails_is_sent_again_for_half_a_minute(told: Told):
     answer = told.of("a")
-    for times in range(2, 5):
-        told.cache.fail("a")
-        told.await_sent("a", times)
-        assert not answer.done()
-    told.clock.seconds += 30
-    told.cache.fail("a")
-    assert answer.done() and told.cache.sent["a"] == 4
-
-
-def test_one_that_waits_to_be_sent_again_ends_when_the_client_is_closed():
-    pauses = Timeouts(60)
-    told = Told(pauses)
-    told.cache.offline = True
-    answer = told.of("a")
+    told.members.answer(FAILED)
+    assert told.members.under_way == []
+    told.sweep_after(0.2)
+    told.members.fail(ClientOfflineError())
+    told.sweep_after(0.2)
+    assert told.members.under_way == []
+    told.sweep_after(1)
+    told.members.answer()
     assert not answer.done()
-    pauses.close()
-    assert answer.done() and told.of("b").done()
+    told.sweep_after(30)
+    assert answer.done() and told.members.under_way == []
 
 
-def test_one_that_can_not_even_be_sent_ends_as_well(told: Told):
-    told.cache.offline = True
+def test_one_that_is_denied_is_given_up(told: Told):
     answer = told.of("a")
-    time.sleep(0.1)
+    told.members.fail(HazelcastError("[REFUSED ACCESS_DENIED] no"))
+    assert answer.done()
+
+
+def test_a_new_owner_is_told_and_the_former_ones_answer_does_not_count(told: Told):
+    answer = told.of("a")
+    told.members.moved["a"] = "b"
+    told.sweep_after(0.2)
+    assert told.members.under_way == [("a", ["a"]), ("b", ["a"])]
+    told.members.answer(DONE)
     assert not answer.done()
-    told.clock.seconds += 30
-    answer.result(5)
+    told.members.answer(DONE)
+    assert answer.done()
 
 
-def test_what_is_beyond_so_many_is_left_to_its_time_to_live(told: Told):
-    for number in range(10_000):
-        told.of(f"key {number}")
-    beyond = told.of("beyond")
-    assert beyond.done() and told.cache.sent["beyond"] == 0
-    assert "beyond" in told.overlay
+def test_without_a_member_nothing_is_sent_until_one_is_back(told: Told):
+    told.members.is_connected = False
+    told.of("a")
+    told.sweep_after(1)
+    assert told.members.under_way == []
+    told.members.is_connected = True
+    told.sweep_after(1)
+    assert told.members.under_way == [("a", ["a"])]
+
+
+def test_an_earlier_member_gets_single_evictions_that_do_not_wait_for_each_other(told: Told):
+    told.members.are_new = False
+    answers = told.of_all([f"a{number}" for number in range(evictor.MOST_KEYS + 1)])
+    assert len(told.members.under_way) == evictor.MOST_KEYS
+    told.members.answer(DONE)
+    assert answers["a0"].done() and told.members.under_way[-1] == ("single", [f"a{evictor.MOST_KEYS}"])
+
+
+def test_closing_sends_what_waits_and_ends_all(told: Told):
+    answers = [told.of("a1"), told.of("a2")]
+    told.closed = True
+    told.sweep_after(0)
+    assert told.members.under_way == [("a", ["a1"]), ("a", ["a2"])]
+    assert all(answer.done() for answer in answers) and told.of("b").done()
+
+
+def test_what_is_beyond_a_members_bound_is_left_to_its_time_to_live(told: Told):
+    told.of_all([f"a{number}" for number in range(10_000)])
+    assert told.of("a beyond").done() and "a beyond" in told.overlay
+    assert not told.of("b").done()
     told.clock.seconds += TIME_TO_LIVE
-    assert "beyond" not in told.overlay and "key 0" in told.overlay
-    told.cache.answer("key 1")
-    told.of("beyond")
-    assert told.cache.sent["beyond"] == 1
+    assert "a beyond" not in told.overlay and "a0" in told.overlay
+
+
+@pytest.mark.parametrize("vector", json.loads((Path(__file__).parents[2] / "vectors" / "evictions.json").read_text(encoding="utf-8")))
+def test_the_message_is_that_of_the_vectors(vector: dict[str, Any]):
+    message = evictor.request(vector["map"], [Data(serialized_string(key)) for key in vector["keys"]])
+    message.set_partition_id(-1)
+    assert message.buf.hex() == vector["request"]
+
+    wire = bytes.fromhex(vector["answer"])
+    answer = InboundMessage(Frame(wire[6 : wire[0]], 0))
+    answer.add_frame(Frame(wire[wire[0] + 6 :], 0))
+    assert [Evicted(outcome).name for outcome in evictor.outcomes(answer)] == vector["outcomes"]
+
+
+@pytest.mark.parametrize("members_are_new", [False])
+def test_members_drop_the_copies_of_many_keys(
+    open_resilient: Open, client: HazelcastClient, monkeypatch: pytest.MonkeyPatch, members_are_new: bool
+):
+    messages, evict_many = [], Evictor.evict_many
+
+    def counted(self: Evictor, member: Any, keys: Sequence[Data]) -> Any:
+        messages.append(len(keys))
+        return evict_many(self, member, keys)
+
+    monkeypatch.setattr(Evictor, "evict_many", counted)
+    if not members_are_new:
+        monkeypatch.setattr(evictor, "_ATTRIBUTE", "unknown")
+    resilient, stock = open_resilient(fallback=PATIENT), client.get_map("kv")
+    keys = [fresh_key() for _ in range(60)]
+    for put in [stock.put_transient(key, "only in memory", 600) for key in keys]:
+        put.result()
+    connections = resilient.hazelcast._context.connection_manager.active_connections
+    eventually(lambda: len(connections) == 3)
+
+    for answer in resilient._operations("kv")._invalidations.of_all(keys).values():
+        answer.result(60)
+
+    assert stock.get_all(keys).result() == {}
+    assert sum(messages[:3]) == (len(keys) if members_are_new else 0)

@@ -14,13 +14,12 @@ from throughline import ServedBy
 from throughline.breaker import Work
 from throughline.copies import DirectWrite
 from throughline.fallbacks import Fallbacks, Route
-from throughline.invalidations import Invalidations
 from throughline.operation import Verb
-from throughline.overlay import Overlay
-from throughline.resilient_write import ResilientDecision, ResilientPut
+from throughline.resilient_write import ResilientPut, ShardWrite
 from throughline.settings import Settings
 from throughline.shard_map import first_routes
 from throughline.statements import Kind
+from throughline.write_queues import WriteQueues
 
 from conftest import fresh_key
 from grid_under_test import GridUnderTest
@@ -41,8 +40,8 @@ class Member:
         answer.set_exception(self._error)
         return answer
 
-    def evict(self, key: str) -> "Future[bool]":
-        return Future()
+    def of_all(self, keys: "set[str]") -> "dict[str, Future[None]]":
+        return {key: Future() for key in keys}
 
 
 @pytest.fixture
@@ -63,10 +62,10 @@ def route_of(fallbacks: Fallbacks, verb: Verb, key: str) -> Route:
 
 
 def put(fallbacks: Fallbacks, route: Route, error: Exception) -> ServedBy:
-    member, overlay = Member(error), Overlay(5, lambda: 0.0)
+    member = Member(error)
     write = DirectWrite(Kind.PUT, route.operation, fallbacks.settings.maps["kv"], "v", None, 1000)
-    invalidations = Invalidations(member, overlay, fallbacks.pauses)
-    return ResilientPut(route, write, member, invalidations, fallbacks.timeouts).start("v").result(10)
+    queues = WriteQueues(fallbacks.placement, write.map, member)
+    return ResilientPut(route, write, member, member, fallbacks.timeouts, queues).start("v").result(10)
 
 
 def refusal(code: str) -> HazelcastError:
@@ -131,13 +130,12 @@ def test_an_attempt_of_a_wrong_clock_seals_nothing(fallbacks: Fallbacks, key: st
 def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
     fallbacks: Fallbacks, grid: GridUnderTest, key: str, shards: Shards, shard_is_slow: bool
 ):
-    invalidations = Invalidations(Member(), Overlay(5, lambda: 0.0), fallbacks.pauses)
+    queues = WriteQueues(fallbacks.placement, fallbacks.settings.maps["kv"], Member())
     route = route_of(fallbacks, Verb.REMOVE, key)
 
     def remove() -> "Future[ServedBy]":
         write = DirectWrite(Kind.REMOVE, route.operation, fallbacks.settings.maps["kv"], None, None, 1000)
-        overlay, timeouts = Overlay(5, lambda: 0.0), fallbacks.timeouts
-        return ResilientDecision(route, write, overlay, invalidations, timeouts, None, lambda *_: ServedBy.SHARD).start()
+        return ShardWrite(route, fallbacks.timeouts).start(write, queues)
 
     remove().result(10)
     for _ in range(3):

@@ -53,7 +53,7 @@ def wait_for_failure(call, cause):
 
 
 def owner(client):
-    return client._fallbacks._shards.of(client._settings.maps["kv"], 0).name
+    return client._fallbacks.placement.of(client._settings.maps["kv"], 0).name
 
 
 def test_a_session_that_a_proxy_has_renamed_is_not_taken_for_an_earlier_release(connect, database, monkeypatch):
@@ -101,6 +101,22 @@ def test_no_call_fails_while_sessions_are_ended_and_partitions_move(connect, dat
     assert database.rows(SOURCE) == left_behind
 
 
+def test_a_batch_follows_its_partitions_to_the_receiver(connect, database):
+    database.enable()
+    client = connect()
+    entries = {fresh_key(): "v" for _ in range(100)}
+    client.map("kv").put_all_direct(entries)
+    with ThreadPoolExecutor() as threads:
+        database.decide()
+        left_behind = database.rows(SOURCE)
+        written = threads.submit(client.map("kv").put_all_direct, dict.fromkeys(entries, "moved"))
+        wait_for(lambda: owner(client) == RECEIVER)
+        database.publish()
+        written.result()
+    assert database.values(RECEIVER) == ["moved"] * len(entries)
+    assert database.rows(SOURCE) == left_behind
+
+
 def test_calls_come_back_to_the_source_when_its_decision_vanishes(connect, database, key):
     database.enable()
     client = connect()
@@ -126,7 +142,7 @@ def test_a_switch_that_does_not_end_and_a_restored_shard_are_named(connect, data
     wait_for_failure(lambda: kv.get(key), "a move between shards")
 
     database.publish()
-    wait_for(lambda: client._fallbacks._shards.last_move_of(RECEIVER) == 2)
+    wait_for(lambda: client._fallbacks.placement.last_move_of(RECEIVER) == 2)
     database.set_routes(RECEIVER, 1, RECEIVER)
     database.end_sessions(RECEIVER)
     wait_for_failure(lambda: kv.get(key), "restored from before its move in version 2")

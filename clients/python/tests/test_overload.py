@@ -1,5 +1,6 @@
 """A client's direct operations are bounded: past the bound one is refused at once, or unknown if the cache was asked."""
 
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -38,13 +39,24 @@ def held_row(grid: GridUnderTest, shards: Shards, key: str) -> Iterator[None]:
         yield
 
 
+@contextmanager
+def no_timeouts(resilient: throughline.ResilientGrid) -> Iterator[None]:
+    """No call gives up on the cache until this ends."""
+    go_on = threading.Event()
+    resilient._fallbacks.timeouts.start(go_on.wait)
+    try:
+        yield
+    finally:
+        go_on.set()
+
+
 def test_an_operation_past_the_queue_limit_ends_at_once(
     open_resilient: Open, grid: GridUnderTest, key: str, shards: Shards
 ):
     resilient = open_resilient(fallback={"connections": 1, "queue-limit": 2})
     map = resilient.map("kv")
     map.put(key, "before")
-    lane = resilient._fallbacks.lanes[shards.owner(key)]
+    lane = resilient._fallbacks.lanes[shards.owner(key)].writes
     with ThreadPoolExecutor(8) as threads:
         with held_row(grid, shards, key):
             waiting = [threads.submit(map.remove, key) for _ in range(3)]
@@ -56,15 +68,20 @@ def test_an_operation_past_the_queue_limit_ends_at_once(
                 map.remove(key)
             assert not any(answer.done() for answer in waiting), "at once, and not after the wait for the row"
             assert refused.value.code == "OVERLOADED"
-            assert f"2 operations of this client wait for {shards.owner(key)} already, which is fallback.queue-limit" in str(
+            assert f"2 writes of this client wait for {shards.owner(key)} already, which is fallback.queue-limit" in str(
                 refused.value
             )
-            # The member holds the attempt, which may be written as soon as the row is free.
+            # The member holds the attempts, which may be written as soon as the row is free. Their fallbacks get twice the room.
+            with no_timeouts(resilient):
+                *let_in, beyond = (map._operations.put(key, "late") for _ in range(3))
+            waiting += let_in
             with pytest.raises(throughline.UnknownOutcomeError) as unknown:
-                map.put(key, "late")
+                beyond.result(10)
             assert unknown.value.code == "OVERLOADED"
-            assert "the cache gave no answer, and 2 operations" in str(unknown.value)
-        assert [answer.result(10) for answer in waiting] == [ServedBy.SHARD] * 3
+            assert "the cache gave no answer, and 2 writes" in str(unknown.value)
+            with pytest.raises(throughline.RefusedError, match="OVERLOADED"):
+                map.put(key, "not even attempted")
+        assert [answer.exception(10) for answer in waiting] == [None] * 5
     assert map.remove(key) is ServedBy.SHARD
     shards.assert_written_directly("kv", key, None)
 

@@ -41,8 +41,8 @@ def test_a_fallback_keeps_the_row(open_resilient: Open, client: HazelcastClient,
     stock.lock(key)
     try:
         assert impatient.map(MAP).put(key, "direct") is ServedBy.SHARD
-        # This eviction waits behind the fallback's own.
-        behind = impatient._operations(MAP)._cache.evict(key)
+        # This eviction ends no earlier than the fallback's own.
+        behind = impatient._operations(MAP)._invalidations.of(key)
     finally:
         stock.unlock(key)
     behind.result()

@@ -4,105 +4,112 @@ import base64
 import json
 import re
 import struct
+import uuid
 from pathlib import Path
 
 import pytest
-from throughline import serialized, statements
-from throughline.commit_guard import CommitGuard
+from throughline import serialized, statements, write_statements
+from throughline.copies import NEVER, DirectWrite
+from throughline.operation import Operation, Verb
 from throughline.row_documents import RowFields, row_fields
-from throughline.settings import Durability, KeyFormat, MapSettings, ValueFormat
+from throughline.settings import KeyFormat, MapSettings, ValueFormat
 from throughline.statements import Kind
 from throughline.table_shape import TableColumn, TableShape
+from throughline.write_statements import DirectCopy
 
 
 def serialized_string(text):
-    return struct.pack(">iii", 0, -11, len(text)) + text.encode()
+    return struct.pack(">iii", 0, -11, len(text.encode())) + text.encode()
 
 
 VECTORS = json.loads((Path(__file__).parents[2] / "vectors" / "statements.json").read_text(encoding="utf-8"))
 TABLE_VECTORS = json.loads((Path(__file__).parents[2] / "vectors" / "table-statements.json").read_text(encoding="utf-8"))
-KEYS = {
-    KeyFormat.TEXT: "0" * 31 + "5",
-    KeyFormat.LONG: 5,
-    KeyFormat.INTEGER: 5,
-    KeyFormat.UUID: "00000000-0000-0000-0000-000000000005",
-    KeyFormat.ANY: base64.b64encode(serialized_string("0" * 31 + "5")).decode(),
-}
 PLACEHOLDER = re.compile(r"%\((\w+)\)s")
 
 
-def queries_of(settings, columns=()):
-    def write(kind, seal, long_key=False):
-        """Leaves out BEGIN and the guard, and the three statements that end the transaction."""
-        return statements.write(settings, kind, seal, CommitGuard(Durability.STANDBYS, True), columns, long_key=long_key)[3:-4]
-
-    checked = {
-        "hold": [statements.HOLD],
-        "checked_read": [statements.read(settings, True)],
-        "checked_read_on_standby": statements.read_on_standby(settings, True)[1:],
-    }
-    return {
-        "seal": write(Kind.PUT, True)[:1],
-        **{kind.value: write(kind, False) for kind in Kind},
-        "read": [statements.read(settings)],
-        "read_on_standby": statements.read_on_standby(settings)[1:],
-        **(checked if settings.plain else {}),
-        "locker": [statements.locker(settings)],
-        **({"long_key": write(Kind.PUT, True, True)} if settings.plain and settings.key_format is KeyFormat.ANY else {}),
-    }
+def key_of(key_format, number):
+    text = str(number).zfill(32)
+    keys = {KeyFormat.TEXT: text, KeyFormat.UUID: uuid.UUID(text), KeyFormat.ANY: serialized.SerializedKey(serialized_string(text))}
+    return keys.get(key_format, number)
 
 
-def parameters_of(key_format, value_format, name):
+def queries_of(settings, text):
     def column(text):
-        if value_format is ValueFormat.ANY:
-            return base64.b64encode(serialized.to_column(serialized_string(text))).decode()
-        return base64.b64encode(text.encode()).decode() if value_format is ValueFormat.BINARY else text
+        if settings.value_format is ValueFormat.ANY:
+            return serialized.to_column(serialized_string(text))
+        return text.encode() if settings.value_format is ValueFormat.BINARY else text
 
-    long_key = serialized.LongKey.of(serialized.SerializedKey(serialized_string("k" * 2037)))
-    key = base64.b64encode(long_key).decode() if name == "long_key" else KEYS[key_format]
-    return {
-        "map": "m-1",
-        "maps": ["m-1"],
-        "key": key,
-        "keys": [key],
-        "long_keys": [base64.b64encode(long_key.whole).decode()],
-        "partitions": [7],
-        "partition": 7,
-        "value": None if name == "remove" else column("[1]"),
-        "expected": column("[0]"),
-        "deadline": 2000,
-        "id": 42,
-        "ttl": 60_000 if name in ("put", "put_if_absent") else 0,
-        "max_skew": 500,
-        "forgotten_from": 1000,
-        "oldest": "900",
+    def write(kind, key, partition, id, ttl):
+        value, expected = None if kind is Kind.REMOVE else column(text), column("[0]") if kind is Kind.REPLACE else None
+        fields = row_fields(settings.shape, key, value) if settings.shape and value else RowFields()
+        return DirectWrite(kind, Operation(Verb.PUT, settings.name, key, partition, "shard-1"), settings, value, expected, id, ttl, fields)
+
+    def first(kind):
+        ttl = 60_000 if kind in (Kind.PUT, Kind.PUT_IF_ABSENT) else 0
+        return DirectCopy(write(kind, key_of(settings.key_format, 5), 7, 42, ttl), 2000, True, 1000)
+
+    def batch(kind):
+        return [first(kind), DirectCopy(write(kind, key_of(settings.key_format, 6), 9, 44, 0), 2001, False, NEVER)]
+
+    def reads(*queries):
+        key = key_of(settings.key_format, 5)
+        parameters = {**statements.read_parameters(settings, [key]), "map": settings.name, "key": key, "partitions": [7], "oldest": "900"}
+        return [(query, parameters) for query in queries]
+
+    queries = {
+        **{kind.value: write_statements.rows([first(kind)], 500) for kind in Kind if kind.conditional},
+        **{f"batch_{kind.value}": write_statements.rows(batch(kind), 500) for kind in Kind if not kind.conditional},
+        "read": reads(statements.read(settings)),
+        "read_on_standby": reads(*statements.read_on_standby(settings)[1:]),
+        "locker": reads(statements.locker(settings)),
     }
+    if settings.plain:
+        queries["hold"] = write_statements.hold([first(Kind.PUT)])
+        queries["batch_hold"] = write_statements.hold(batch(Kind.PUT))
+        queries["checked_read"] = reads(statements.read(settings, True))
+        queries["checked_read_on_standby"] = reads(*statements.read_on_standby(settings, True)[1:])
+    if settings.plain and settings.key_format is KeyFormat.ANY:
+        long_key = serialized.LongKey.of(serialized.SerializedKey(serialized_string("k" * 2037)))
+        queries["long_key"] = write_statements.rows([DirectCopy(write(Kind.PUT, long_key, 7, 42, 0), 2000, True, 1000)], 500)
+    return queries
+
+
+def as_json(parameter):
+    if isinstance(parameter, list):
+        return [as_json(each) for each in parameter]
+    if isinstance(parameter, bytes):
+        return base64.b64encode(parameter).decode()
+    return str(parameter) if isinstance(parameter, uuid.UUID) else parameter
+
+
+def vectors_of(settings, value):
+    found = {}
+    for name, queries in queries_of(settings, value).items():
+        texts, values = [], []
+        for query, parameters in queries:
+            text = " ".join(query.as_string(None).split())
+            text = text.replace("%(max_skew)s", "500") if settings.shape else text.replace('"entries"', "entries")
+            texts.append(text % dict.fromkeys(parameters, "?"))
+            values += [as_json(parameters[each]) for each in PLACEHOLDER.findall(text)]
+        found[name] = {"sql": "; ".join(texts), "parameters": values}
+    return found
 
 
 @pytest.mark.parametrize("formats", VECTORS)
 def test_the_sql_and_its_parameters_are_those_of_the_vectors(formats):
     expiring, pattern, keys, values = re.fullmatch(r"(expiring, |plain, )?(pattern, )?(\w+) keys, (\w+) values", formats).groups()
-    key_format, value_format = KeyFormat(keys), ValueFormat(values)
-    found = {}
     settings = MapSettings(
         "m-1",
-        value_format,
+        ValueFormat(values),
         "m",
         100,
-        key_format=key_format,
+        key_format=KeyFormat(keys),
         shares_table=bool(pattern),
         rows_expire=bool(expiring),
         plain=expiring == "plain, ",
     )
-    for name, queries in queries_of(settings).items():
-        text = "; ".join(" ".join(query.as_string(None).split()) for query in queries)
-        parameters = parameters_of(key_format, value_format, name)
-        found[name] = {
-            "sql": PLACEHOLDER.sub("?", text).replace('"entries"', "entries"),
-            "parameters": [parameters[each] for each in PLACEHOLDER.findall(text)],
-        }
 
-    assert found == VECTORS[formats]
+    assert vectors_of(settings, "[1]") == VECTORS[formats]
 
 
 @pytest.mark.parametrize(
@@ -121,23 +128,8 @@ def test_the_sql_on_a_users_table_is_that_of_the_vectors(case, key_format, value
     )
     shape = TableShape('"s"."it\'s {5%} \\"', "id", 0, key_format is KeyFormat.UUID, False, columns)
     settings = MapSettings("m", ValueFormat.JSON, "throughline", 100, key_format=key_format, shape=shape)
-    fields = row_fields(shape, KEYS[key_format], value)
-    found = {}
-    for name, queries in queries_of(settings, fields.columns).items():
-        text = "; ".join(" ".join(query.as_string(None).split()) for query in queries).replace("%(max_skew)s", "500")
-        parameters = {
-            **parameters_of(key_format, ValueFormat.JSON, name),
-            "key_text": str(KEYS[key_format]),
-            "documents": [(RowFields() if name == "remove" else fields).document],
-            "deadlines": [2000],
-            "ids": [42],
-        }
-        found[name] = {
-            "sql": text % dict.fromkeys(parameters, "?"),
-            "parameters": [parameters[each] for each in PLACEHOLDER.findall(text)],
-        }
 
-    assert found == TABLE_VECTORS[case]
+    assert vectors_of(settings, value) == TABLE_VECTORS[case]
 
 
 def test_the_vectors_have_every_format():

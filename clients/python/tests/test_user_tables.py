@@ -17,8 +17,10 @@ from hazelcast import HazelcastClient
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
 from hazelcast.serialization.api import CompactSerializer
+from test_shared_commits import piling_up
 from throughline import RefusedError, ServedBy, SettingsError, UnknownOutcomeError
 from throughline.attempt import AttemptEnvelope
+from throughline.breaker import Breaker
 from throughline.operation import Verb
 from throughline.sending import Sending
 from throughline.statements import Kind
@@ -162,6 +164,28 @@ def test_a_late_attempt_is_refused_after_a_fallback(resilient, database, key):
         operations._cache.set(key, AttemptEnvelope(sent.attempt, value(name="late")), 0).result()
 
     assert name_in(database, key) == "direct"
+
+
+def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(resilient, database, monkeypatch):
+    monkeypatch.setattr(Breaker, "allows", lambda _: False)
+    customers, (first, second, third, bad) = resilient._operations("customers"), (next(_KEYS) for _ in range(4))
+    with piling_up(resilient):
+        puts = [
+            customers.put(second, value(name="Grace", share=2)),
+            customers.put(first, value(name="Ada")),
+            customers.put(third, value(name="Edsger")),
+            customers.put(second, value(name="Grace Hopper")),
+        ]
+    assert {put.result(60) for put in puts} == {ServedBy.SHARD}
+    query = 'SELECT name, "100%% sure?" FROM customers WHERE id = ANY (%s) ORDER BY id'
+    assert database.execute(query, [[first, second, third]]).fetchall() == [("Ada", None), ("Grace Hopper", 2), ("Edsger", None)]
+
+    with piling_up(resilient):
+        refused = customers.put(bad, value(name="bad", share=-1))
+        others = [customers.put(first, value(name="Ada Lovelace")), customers.remove(second), customers.remove(third)]
+    assert refused.exception(60).code == "DATABASE_REFUSED"
+    assert {call.result(60) for call in others} == {ServedBy.SHARD}
+    assert database.execute(query, [[first, second, third, bad]]).fetchall() == [("Ada Lovelace", None)]
 
 
 def test_conditions_are_decided_by_the_row(resilient, database, key):

@@ -52,6 +52,9 @@ class AsyncResilientMap(Generic[V]):
     async def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         return await _aside(partial(self._operations.put_all, dict(entries)))
 
+    async def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
+        return await _aside(partial(self._operations.put_all_direct, dict(entries)))
+
     async def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
         return await _aside(partial(self._operations.get_all, list(keys)))
 

@@ -11,6 +11,7 @@ from hazelcast.serialization.data import Data
 
 from throughline.conversions import Conversions
 from throughline.copy_eviction import drop_copy
+from throughline.evictor import Evictor
 from throughline.near_copies import Copy, NearCopies
 from throughline.outcomes import Reading, ServedBy
 from throughline.rows import InvalidRow, Key
@@ -32,6 +33,7 @@ class Cache:
         self._keys = conversions.keys
         self._from_cache = conversions.from_cache
         self._near = near
+        self.evictor = Evictor(proxy, self._serialized)
         self._reported: set[Key] = set()
         # Hazelcast's API has no get that skips the Near Cache, so this is a second proxy of the same map that has none.
         self._owners: Map[Any, Any] = Map(proxy.service_name, proxy.name, proxy._context)  # type: ignore[no-untyped-call]

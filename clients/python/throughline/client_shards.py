@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from throughline.clock import ClockSpread, ShardClock
 from throughline.errors import SettingsError
-from throughline.lane import Lane
+from throughline.lane import Lanes
 from throughline.routes import KnownRoutes, Placement
 from throughline.routes_watch import RoutesWatch
 from throughline.settings import MapSettings, Settings
@@ -28,7 +28,7 @@ class ClientShards:
 
     Attributes:
         enabled: is set once any shard has shown that "shards enable" has run.
-        lanes: one for each shard. That of a removed shard stays for latecomers.
+        lanes: those of each shard. A removed shard keeps them for latecomers.
     """
 
     def __init__(self, settings: Settings, first: Placement):
@@ -40,7 +40,7 @@ class ClientShards:
         self._listeners: list[Callable[[list[DirectShard]], None]] = []
         self._following = True
         self._view = _View(first, {}, 0)
-        self.lanes: dict[str, Lane] = {}
+        self.lanes: dict[str, Lanes] = {}
         with self._lock:
             # The first routes may have come from their deciding shard, so they do not count as durable yet.
             self._follow(self._known.hear(first.decided_by, first), ShardClock())
@@ -101,7 +101,7 @@ class ClientShards:
             known = self.by_name.get(name)
             shards[name] = known if known and known.hosts == hosts else DirectShard(settings, name, self, clock)
             if name not in self.lanes:
-                self.lanes[name] = Lane(name, settings.connections, settings.queue_limit)
+                self.lanes[name] = Lanes(name, settings)
         self._view = _View(routes, shards, time.monotonic())
         self._watches = {shard: self._watches.get(shard) or RoutesWatch(shard, self.enabled, self._hear) for shard in shards.values()}
         for listener in self._listeners:
@@ -111,7 +111,7 @@ class ClientShards:
 
     def close_lanes(self) -> None:
         """What is under way ends first, and can still follow a move to a new shard."""
-        closed: set[Lane] = set()
+        closed: set[Lanes] = set()
         while self._following:
             with self._lock:
                 lanes = set(self.lanes.values()) - closed

@@ -119,9 +119,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         if notice.severity_nonlocalized == "WARNING" and (notice.source_file or _SYNCREP).endswith(_SYNCREP):
             self.warned = True
 
-    def in_one_round_trip(
-        self, queries: Sequence[sql.Composed], parameters: Dict[str, Any]
-    ) -> "List[psycopg.Cursor[TupleRow]]":
+    def in_one_round_trip(self, queries: Sequence[Tuple[sql.Composed, Dict[str, Any]]]) -> "List[psycopg.Cursor[TupleRow]]":
         """A message for each query, and one answer to all.
 
         Not one string of them: a session looks for changed settings between messages, never within one, so what comes
@@ -129,7 +127,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         """
         try:
             with self.pipeline():
-                return [self.execute(query, parameters) for query in queries]
+                return [self.execute(query, parameters) for query, parameters in queries]
         except psycopg.errors.PipelineAborted as aborted:
             raise cause_of(aborted) from aborted
 

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 from enum import Enum, auto
+from itertools import count
 from typing import Optional, Tuple
 
 from throughline.attempt import SentAttempt
@@ -33,6 +34,7 @@ class DirectWrite:
         id: of the operation, random, odd where a condition decides: the row takes it once, however often it is sent.
         ttl_millis: the entry's time to live; 0 if it is permanent.
         fields: what the value writes in a user's table.
+        number: is greater for a write that was made later.
     """
 
     kind: Kind
@@ -43,6 +45,7 @@ class DirectWrite:
     id: int
     ttl_millis: int = 0
     fields: RowFields = field(default_factory=RowFields)
+    number: int = field(default_factory=count().__next__)
 
 
 class Copies:
@@ -68,6 +71,13 @@ class Copies:
     def first_sent(self) -> int:
         """When the first was sent of those that may have been taken; NEVER where there is none."""
         return self._first_sent if self.may_arrive else NEVER
+
+    def outlast(self, other: "Copies", limit: int) -> bool:
+        """Makes the next deadline later than those of another operation, unless it would exceed the limit. Returns whether it has."""
+        if other._latest >= limit:
+            return False
+        self._latest = max(self._latest, other._latest)
+        return True
 
     def next_deadline(self, now: int) -> int:
         self._latest = max(now, self._latest + 1)

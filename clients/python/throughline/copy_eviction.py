@@ -27,8 +27,7 @@ _MARK = "throughline-copy"
 
 def drop_copy(proxy: Any, key: Data) -> Future[None]:
     """Also drops the key from the proxy's Near Cache, as Hazelcast's evict does."""
-    if isinstance(proxy, MapFeatNearCache):
-        proxy._invalidate_cache(key)
+    drop_near_copy(proxy, key)
     frames = create_initial_buffer(REQUEST_HEADER_SIZE + LONG_SIZE_IN_BYTES, _MAP_EVICT)
     FixSizedTypesCodec.encode_long(frames, REQUEST_HEADER_SIZE, thread_id())
     StringCodec.encode(frames, proxy.name)
@@ -36,3 +35,8 @@ def drop_copy(proxy: Any, key: Data) -> Future[None]:
     StringCodec.encode(frames, _MARK, True)
     dropped: Future[None] = proxy._invoke_on_key(OutboundMessage(frames, False, True), key)
     return dropped
+
+
+def drop_near_copy(proxy: Any, key: Data) -> None:
+    if isinstance(proxy, MapFeatNearCache):
+        proxy._invalidate_cache(key)

@@ -94,6 +94,7 @@ class Patience:
 
     Attributes:
         others_wait: behind it, so that it must not wait for a locked row.
+        set_aside: its batch has failed, so it may be the write that is slow.
         met_lock_without_holder: it has met a lock whose holder was not to be found.
         met_duplicate: it has met a unique violation.
         handed_over: what was sent so far, while a write changes lanes.
@@ -107,6 +108,7 @@ class Patience:
         self._locked_since = 0.0
         self._errors = 0
         self.others_wait = False
+        self.set_aside = False
         self.met_lock_without_holder = False
         self.met_duplicate = False
         self.handed_over: Optional[Copies] = None
@@ -191,6 +193,9 @@ class Patience:
     def locked(self, holders: LockHolders, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
         waited = f"this write has waited for {self.locked_for * 1000:.0f} ms"
         return self._failed(may_be_stored, "ROW_LOCKED", f"{holders.story}; {waited}", holders.way_out)
+
+    def overloaded(self, what: str, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
+        return self._failed(may_be_stored, "OVERLOADED", what, "Slow down and try again.")
 
     def ahead(self, millis: int, may_be_stored: bool) -> Union[RefusedError, UnknownOutcomeError]:
         return self._failed(

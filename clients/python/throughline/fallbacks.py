@@ -11,8 +11,8 @@ from hazelcast.partition import PartitionService
 from throughline.breaker import Breaker, Breakers, Work
 from throughline.client_shards import ClientShards
 from throughline.errors import RefusedError
-from throughline.invalidations import PAUSE_SECONDS
-from throughline.lane import Lane
+from throughline.invalidations import SWEEP_SECONDS
+from throughline.lane import Lane, connections_for_writes
 from throughline.operation import Operation, Verb
 from throughline.overlay import Overlay
 from throughline.rights_watch import RightsWatch
@@ -61,13 +61,16 @@ class Fallbacks:
         self.timeouts = Timeouts(settings.cache_timeout)
         # For the calls that no shard can serve. A shard refuses a deadline that is further ahead than the skew.
         self.patience_with_members = Timeouts(min(settings.direct_timeout, settings.max_clock_skew / 2))
-        self.pauses = Timeouts(PAUSE_SECONDS)
+        self.sweeps = Timeouts(SWEEP_SECONDS)
         # Half of a lane's queue is left to others.
-        self.pace = Pace(min(_AT_ONCE, settings.connections + settings.queue_limit // 2), settings.direct_timeout)
+        most = connections_for_writes(settings) + settings.queue_limit // 2
+        self.pace = Pace(min(_AT_ONCE, most), settings.direct_timeout)
+        # One batch is under way while the next one waits.
+        self.pace_of_batches = Pace(min(2 * settings.write_batch_limit, most), settings.direct_timeout)
         self._partitions = partitions
-        self._shards = ClientShards(settings, routes)
-        self.rights = RightsWatch(self._shards, reaches_members)
-        self.lanes = self._shards.lanes
+        self.placement = ClientShards(settings, routes)
+        self.rights = RightsWatch(self.placement, reaches_members)
+        self.lanes = self.placement.lanes
         self.breakers = Breakers(time.monotonic)
         self.overlays: List[Overlay] = []
         self.timings = Timings()
@@ -77,19 +80,20 @@ class Fallbacks:
     @property
     def shards(self) -> Mapping[str, DirectShard]:
         """Those that the grid has now."""
-        return self._shards.by_name
+        return self.placement.by_name
 
     def route(self, verb: Verb, map: MapSettings, key: Key) -> Route:
         """Raises RefusedError where this client can do nothing any more."""
         partition = self._partitions.get_partition_id(KeyType.of(map).cached(key))
-        shard = self._shards.of(map, partition)
+        shard = self.placement.of(map, partition)
         operation = Operation(verb, map.name, key, partition, shard.name)
         self.refuse_if_closed(operation.refused)
         self.rights.require(map, operation)
+        lanes = self.lanes[shard.name]
         return Route(
             operation,
             shard,
-            self.lanes[shard.name],
+            lanes.reads if verb is Verb.LOAD else lanes.writes,
             self.breakers,
             self._partitions,
             self._partitions.get_partition_owner(partition),
@@ -109,7 +113,7 @@ class Fallbacks:
         self._closed = True
         self.timeouts.close()
         self.patience_with_members.close()
-        self._shards.close_lanes()
-        self.pauses.close()
+        self.placement.close_lanes()
+        self.sweeps.close()
         self.rights.close()
-        self._shards.close()
+        self.placement.close()

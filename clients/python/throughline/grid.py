@@ -72,6 +72,8 @@ def connect(
         "heartbeat_interval": 1,
         "heartbeat_timeout": 8,
         "connection_timeout": 2,
+        # By default the pause between tries to reconnect grows to 30 s, and puts would bypass restarted members for as long.
+        "retry_max_backoff": 2,
         **near_cache_options(near_cached_maps, **hazelcast_options),
     }
     serializers = {**options.pop("custom_serializers", {}), **SERIALIZERS}

@@ -1,85 +1,247 @@
-"""Tells the cache that a row has changed."""
+"""Tells the cache that rows have changed."""
+
+from __future__ import annotations
 
 import logging
 import threading
 import time
+from collections.abc import Callable, Collection, Sequence
 from concurrent.futures import Future
-from typing import Callable
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import chain, islice, repeat
+from uuid import UUID
 
 from hazelcast.future import Future as CacheFuture
+from hazelcast.serialization.data import Data
 
-from throughline.cache import Cache
+from throughline.evictor import MOST_KEYS, Evicted, Evictor
 from throughline.member_answer import MemberAnswer
 from throughline.overlay import Overlay
 from throughline.rows import Key
 from throughline.timeouts import Timeouts
 
-PAUSE_SECONDS = 1.0
+SWEEP_SECONDS = 0.2
+
+# The first failure is usually a migration, which is over by the next sweep.
+_LATER_PAUSES_SECONDS = 1.0
 
 # By then a silent owner has been dropped, and what it held has expired.
 _PATIENCE_SECONDS = 30.0
 
+# For each member, so that a frozen one does not use up the others' share.
 _MOST = 10_000
 
 _log = logging.getLogger("throughline")
 
 
+@dataclass(eq=False)
+class _Eviction:
+    key: Key
+    serialized: Data
+    partition: int
+    until: float
+    told: Future[None] = field(default_factory=Future)
+    has_failed: bool = False
+
+
+@dataclass(eq=False)
+class _Call:
+    """One request to a member, with the evictions that each of its keys stands for."""
+
+    member: _Member
+    keys: list[list[_Eviction]]
+    is_shared: bool
+
+
+@dataclass(eq=False)
+class _Member:
+    """The unanswered evictions of one member's keys.
+
+    Attributes:
+        open: each with the call that carries it, or with the time at which it may be sent again, or with None if it is ready.
+        ready: those that wait for the next call, by key.
+        shared_call: the one message with many keys that is under way.
+    """
+
+    id: UUID | None
+    open: dict[_Eviction, _Call | float | None] = field(default_factory=dict)
+    ready: dict[Key, list[_Eviction]] = field(default_factory=dict)
+    shared_call: _Call | None = None
+    single_calls: int = 0
+
+    def make_ready(self, eviction: _Eviction) -> None:
+        self.open[eviction] = None
+        self.ready.setdefault(eviction.key, []).append(eviction)
+
+    def remove(self, eviction: _Eviction) -> None:
+        if self.open.pop(eviction) is None:
+            self.ready[eviction.key].remove(eviction)
+            if not self.ready[eviction.key]:
+                del self.ready[eviction.key]
+
+    def take(self, count: int) -> list[list[_Eviction]]:
+        return [self.ready.pop(key) for key in list(islice(self.ready, count))]
+
+
 class Invalidations:
     """Of one map. Thread-safe.
 
-    An evict queues behind whatever its partition is doing. One that fails is sent again for a while; the key stays in the
-    overlay until one was answered, as what the owner had under way may still put the older value into memory.
+    Each member has one message under way, and the keys that come meanwhile share the next. An eviction that fails is sent again
+    for a while. Its key stays in the overlay until the owner has answered, because what the owner had under way may still put the
+    older value into memory. A key beyond the bound is left to its time to live.
 
-    Each write sends its own at once, as the owner runs it before it is answered: that can take until a stalled backup is
-    dropped. Without any member each waits in Hazelcast for two minutes, so their number is bounded; a key beyond that is
-    left to its time to live.
+    Without a member nothing is sent, because each call would wait in Hazelcast for two minutes and be retried every second.
     """
 
-    def __init__(
-        self, cache: Cache, overlay: Overlay, pauses: Timeouts, clock: Callable[[], float] = time.monotonic
-    ):
-        self._cache = cache
+    def __init__(self, evictor: Evictor, overlay: Overlay, sweeps: Timeouts, clock: Callable[[], float] = time.monotonic):
+        self._evictor = evictor
         self._overlay = overlay
-        self._pauses = pauses
+        self._sweeps = sweeps
         self._clock = clock
         self._lock = threading.Lock()
-        self._unanswered = 0
+        self._members: dict[UUID | None, _Member] = {}
+        self._sweep_is_due = False
 
-    def of(self, key: Key) -> "Future[None]":
+    def of(self, key: Key) -> Future[None]:
         """From now on this client reads the key from its shard. Ends when the cache has been told, or never could be."""
-        told: "Future[None]" = Future()
+        return self.of_all([key])[key]
+
+    def of_all(self, keys: Collection[Key]) -> dict[Key, Future[None]]:
+        if not keys:
+            return {}
+        prepared = [(key, *self._evictor.prepare(key)) for key in keys]
+        until = self._clock() + _PATIENCE_SECONDS
         with self._lock:
-            full = self._unanswered >= _MOST
-            if not full:
-                self._unanswered += 1
-        if full:
-            self._overlay.add(key)
-            told.set_result(None)
-        else:
-            self._overlay.evict_sent(key)
-            self._tell(key, self._clock() + _PATIENCE_SECONDS, told)
+            told = {key: self._add(key, serialized, partition, until) for key, serialized, partition in prepared}
+            calls = self._next_calls(list(self._members.values()))
+        self._send(calls)
+        self._plan_sweep()
         return told
 
-    def _tell(self, key: Key, until: float, told: "Future[None]") -> None:
-        try:
-            self._cache.evict(key).add_done_callback(lambda answer: self._answered(key, until, told, answer))
-        except Exception:
-            self._again(key, until, told)
-
-    def _answered(self, key: Key, until: float, told: "Future[None]", answer: "CacheFuture[None]") -> None:
-        error = answer.exception()
-        if error is None or MemberAnswer.of(error).is_denial:
-            self._end(key, told)
+    def _add(self, key: Key, serialized: Data, partition: int, until: float) -> Future[None]:
+        member = self._member(self._evictor.owner(partition))
+        # One that has been sent may have run before this write, so only one that still waits here can stand for it.
+        if waiting := member.ready.get(key):
+            waiting[-1].until = until
+            return waiting[-1].told
+        eviction = _Eviction(key, serialized, partition, until)
+        if len(member.open) >= _MOST:
+            self._overlay.add(key)
+            eviction.told.set_result(None)
         else:
-            self._again(key, until, told)
+            self._overlay.evict_sent(key)
+            member.make_ready(eviction)
+        return eviction.told
 
-    def _again(self, key: Key, until: float, told: "Future[None]") -> None:
-        if self._clock() >= until or not self._pauses.start(lambda: self._tell(key, until, told)):
-            _log.debug("no member has taken the eviction of a key of %s", self._cache.name)
-            self._end(key, told)
+    def _member(self, id: UUID | None) -> _Member:
+        return self._members.get(id) or self._members.setdefault(id, _Member(id))
 
-    def _end(self, key: Key, told: "Future[None]") -> None:
-        self._overlay.evict_answered(key)
+    def _next_calls(self, members: list[_Member]) -> list[_Call]:
+        calls: list[_Call] = []
+        for member in members:
+            if not member.ready or member.shared_call or not self._evictor.is_connected:
+                continue
+            if self._evictor.takes_many(member.id):
+                member.shared_call = _Call(member, member.take(MOST_KEYS), is_shared=True)
+                calls.append(member.shared_call)
+            else:
+                # The owner answers a single eviction only when its backups have, so these do not wait for each other.
+                singles = member.take(MOST_KEYS - member.single_calls)
+                member.single_calls += len(singles)
+                calls += [_Call(member, [evictions], is_shared=False) for evictions in singles]
+        for call in calls:
+            call.member.open.update(dict.fromkeys(chain(*call.keys), call))
+        return calls
+
+    def _send(self, calls: list[_Call]) -> None:
+        for call in calls:
+            keys = [evictions[0].serialized for evictions in call.keys]
+            try:
+                answer = self._evictor.evict_many(call.member.id, keys) if call.is_shared else self._evictor.evict(keys[0])
+            except Exception:  # noqa: BLE001 - Whatever the cause, the eviction is sent again.
+                self._settle(call, [])
+            else:
+                answer.add_done_callback(partial(self._answered, call))
+
+    def _answered(self, call: _Call, answer: CacheFuture[Sequence[int]]) -> None:
+        error = answer.exception()
+        if error is None:
+            self._settle(call, answer.result())
+        else:
+            self._settle(call, [Evicted.DONE] * len(call.keys) if MemberAnswer.of(error).is_denial else [])
+
+    def _settle(self, call: _Call, outcomes: Sequence[int]) -> None:
+        """A key without an outcome has failed. If all have, the sweep sends the next call, because a call can fail at once."""
+        member, now = call.member, self._clock()
+        ended = []
         with self._lock:
-            self._unanswered -= 1
-        told.set_result(None)
+            if call.is_shared:
+                member.shared_call = None
+            else:
+                member.single_calls -= 1
+            for evictions, outcome in zip(call.keys, chain(outcomes, repeat(Evicted.FAILED))):
+                for eviction in evictions:
+                    if member.open.get(eviction) is not call:
+                        continue  # It has been given up, or its partition has another owner, who must be told.
+                    if outcome == Evicted.DONE:
+                        member.remove(eviction)
+                        ended.append(eviction)
+                    elif outcome == Evicted.WAITING:
+                        member.make_ready(eviction)
+                    else:
+                        member.open[eviction] = now + (_LATER_PAUSES_SECONDS if eviction.has_failed else 0.0)
+                        eviction.has_failed = True
+            calls = self._next_calls([member]) if outcomes else []
+        self._send(calls)
+        self._end(ended)
+
+    def _plan_sweep(self) -> None:
+        with self._lock:
+            if self._sweep_is_due or not self._members:
+                return
+            self._sweep_is_due = True
+        if not self._sweeps.start(self._sweep):
+            self._close()
+
+    def _sweep(self) -> None:
+        """Also moves keys that are under way, because a call to a frozen member hangs until this client drops the connection."""
+        now = self._clock()
+        overdue = []
+        with self._lock:
+            self._sweep_is_due = False
+            for member in list(self._members.values()):
+                for eviction, state in list(member.open.items()):
+                    owner = self._evictor.owner(eviction.partition)
+                    if now >= eviction.until:
+                        member.remove(eviction)
+                        overdue.append(eviction)
+                    elif owner != member.id or (isinstance(state, float) and now >= state):
+                        member.remove(eviction)
+                        self._member(owner).make_ready(eviction)
+            self._members = {id: member for id, member in self._members.items() if member.open or member.shared_call}
+            calls = self._next_calls(list(self._members.values()))
+        if overdue:
+            _log.debug("no member has taken the eviction of %d keys of %s", len(overdue), self._evictor.name)
+        self._send(calls)
+        self._end(overdue)
+        self._plan_sweep()
+
+    def _close(self) -> None:
+        """Sends what has waited for its turn, and waits for no answer."""
+        with self._lock:
+            members, self._members, self._sweep_is_due = list(self._members.values()), {}, False
+            for member in members:
+                member.shared_call = None
+            calls = self._next_calls(members)
+            ended = [eviction for member in members for eviction in member.open]
+            for member in members:
+                member.open.clear()
+                member.ready.clear()
+        self._send(calls)
+        self._end(ended)
+
+    def _end(self, evictions: list[_Eviction]) -> None:
+        for eviction in evictions:
+            self._overlay.evict_answered(eviction.key)
+            eviction.told.set_result(None)

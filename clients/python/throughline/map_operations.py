@@ -1,7 +1,7 @@
 """The operations on one map, each as a future that always ends.
 
 The two forms of the map, resilient_map.py and aio.py, only wait for these in their own way. An operation's way: its row
-is checked, its member asked (cache_try.py), and where that is slow, its shard (lane.py, shard.py).
+is checked, its member asked (cache_try.py), and where that is slow, its shard (lane.py, write_queues.py, shard.py).
 """
 
 import secrets
@@ -24,7 +24,7 @@ from throughline.operation import Verb, named
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.overlay import Overlay
 from throughline.resilient_get import ResilientGet
-from throughline.resilient_write import ResilientDecision, ResilientPut
+from throughline.resilient_write import ResilientDecision, ResilientPut, ShardWrite
 from throughline.row_documents import RowFields, row_fields
 from throughline.rows import Column, InvalidRow, K
 from throughline.schema_registration import registering_schemas
@@ -35,7 +35,8 @@ from throughline.statements import Kind
 from throughline.stored_values import StoredValues
 from throughline.through_members import ThroughMembers
 from throughline.time_to_live import Ttl
-from throughline.timings import timed
+from throughline.timings import timed, timed_as
+from throughline.write_queues import WriteQueues
 
 V = TypeVar("V")
 R = TypeVar("R")
@@ -56,7 +57,8 @@ class MapOperations(Generic[V]):
         self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic)
         fallbacks.overlays.append(self._overlay)
         self.timings = fallbacks.timings
-        self._invalidations = Invalidations(self._cache, self._overlay, fallbacks.pauses)
+        self._invalidations = Invalidations(self._cache.evictor, self._overlay, fallbacks.sweeps)
+        self._queues = WriteQueues(fallbacks.placement, settings, self._invalidations)
         self._members = ThroughMembers(self._cache, self._conversions, self._invalidations, fallbacks.patience_with_members)
 
     @timed
@@ -65,7 +67,7 @@ class MapOperations(Generic[V]):
         route = self._route(Verb.PUT, key)
         column = self._column(route, value)
         write = self._write(route, Kind.PUT, column, ttl=ttl)
-        put = ResilientPut(route, write, self._cache, self._invalidations, self.fallbacks.timeouts)
+        put = ResilientPut(route, write, self._cache, self._invalidations, self.fallbacks.timeouts, self._queues)
         cached = self._conversions.values.cached(column)
         return self._members.put(put.start(cached), route, write, cached)
 
@@ -80,7 +82,7 @@ class MapOperations(Generic[V]):
     @registering_schemas
     def remove(self, key: object) -> "Future[ServedBy]":
         route = self._route(Verb.REMOVE, key)
-        return self._decide(route, self._write(route, Kind.REMOVE), lambda *_: ServedBy.SHARD)
+        return ShardWrite(route, self.fallbacks.timeouts).start(self._write(route, Kind.REMOVE), self._queues)
 
     @timed
     @registering_schemas
@@ -103,6 +105,11 @@ class MapOperations(Generic[V]):
         # Every entry is checked before one is sent.
         calls = {key: self._put_call(key, value) for key, value in entries.items()}
         return side_by_side(calls, self.fallbacks.pace, all_written)
+
+    @registering_schemas
+    def put_all_direct(self, entries: Mapping[K, V]) -> "Future[Dict[K, ServedBy]]":
+        calls = {key: self._direct_put_call(key, value) for key, value in entries.items()}
+        return side_by_side(calls, self.fallbacks.pace_of_batches, all_written)
 
     @registering_schemas
     def put_each(self, entries: Mapping[K, V]) -> "Future[Dict[K, Outcome[ServedBy]]]":
@@ -139,6 +146,14 @@ class MapOperations(Generic[V]):
         route = self._route(Verb.PUT, key)
         self._fields(route, self._column(route, value))
         return Call(route.operation, partial(self.put, key, value))
+
+    def _direct_put_call(self, key: object, value: V) -> Call[ServedBy]:
+        route = self._route(Verb.PUT, key)
+        return Call(route.operation, partial(self._put_direct, route, self._write(route, Kind.PUT, self._column(route, value))))
+
+    @timed_as("put")
+    def _put_direct(self, route: Route, write: DirectWrite) -> "Future[ServedBy]":
+        return ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues)
 
     def _get_call(self, key: object) -> Call[Reading[V]]:
         return Call(self._route(Verb.LOAD, key).operation, partial(self.get, key))

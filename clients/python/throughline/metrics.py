@@ -42,8 +42,11 @@ class ClientMetrics(Collector):
         )
         waiting = GaugeMetricFamily(
             "throughline_client_direct_waiting",
-            "operations that wait for a connection to the shard",
+            "direct reads and writes that wait for the shard",
             labels=["shard"],
+        )
+        batch_rows = SummaryMetricFamily(
+            "throughline_client_direct_batch_rows", "direct writes that each commit has stored", labels=["shard"]
         )
         loads = CounterMetricFamily(
             "throughline_client_standby_loads", "keys that standbys have looked up", labels=["shard"]
@@ -54,8 +57,9 @@ class ClientMetrics(Collector):
             labels=["shard"],
         )
         for shard, direct in self._fallbacks.shards.items():
-            lane, standbys = self._fallbacks.lanes[shard], direct.standbys
-            waiting.add_metric([shard], lane.waiting)
+            lanes, standbys = self._fallbacks.lanes[shard], direct.standbys
+            waiting.add_metric([shard], lanes.reads.waiting + lanes.writes.waiting + lanes.aside.waiting)
+            batch_rows.add_metric([shard], *direct.commits.total)
             loads.add_metric([shard], standbys.keys_read)
             refusals.add_metric([shard], standbys.refusals)
-        yield from (waiting, loads, refusals)
+        yield from (waiting, batch_rows, loads, refusals)

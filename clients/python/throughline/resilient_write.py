@@ -7,28 +7,57 @@ from throughline.attempt import AttemptEnvelope, SentAttempt
 from throughline.breaker import Breaker, Work
 from throughline.cache import Cache
 from throughline.cache_try import CacheTry
-from throughline.copies import DirectWrite
+from throughline.copies import Copies, DirectWrite
 from throughline.errors import UnknownOutcomeError
 from throughline.fallbacks import Route
 from throughline.invalidations import Invalidations
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import ServedBy
 from throughline.overlay import Overlay
+from throughline.pending_write import PendingWrite
 from throughline.running import Running
 from throughline.sending import Sending
 from throughline.failures import Patience, RunAgain
 from throughline.shard import Stopwatch
 from throughline.stored_values import StoredValues
 from throughline.timeouts import Timeouts
+from throughline.write_queues import WriteQueues
 
 R = TypeVar("R")
 
 
-class ResilientDecision(Running[R]):
-    """An operation with a condition, as what the cache holds may be behind, or a remove, whose tombstone it can't write.
+class _ShardFirst(Running[R]):
+    """The cache is told after the shard. While it answers in time, every client sees the outcome as soon as this one does."""
 
-    Then the cache is told; while it answers in time, every client sees the outcome as soon as this one does.
-    """
+    def __init__(self, route: Route, timeouts: Timeouts):
+        super().__init__(route)
+        self._timeouts = timeouts
+
+    def _succeed_when(self, told: "Future[None]", result: R, round_trip: float) -> None:
+        breaker = self.route.breaker(Work.WRITE)
+        if not breaker.allows():
+            self.succeed(result)
+            return
+        CacheTry(_Told(self, breaker, result, round_trip < self._timeouts.seconds)).start(lambda: told, self._timeouts)
+
+
+class ShardWrite(_ShardFirst[ServedBy]):
+    """A remove, whose tombstone the cache cannot write, or a put whose caller has chosen the shard."""
+
+    def start(self, write: DirectWrite, queues: WriteQueues) -> "Future[ServedBy]":
+        pending = PendingWrite(write, Copies(None), Sending(), self.route.shard.patience(self.route.operation), self)
+        self.let_in(False, lambda: queues.add(pending))
+        return self.result
+
+    def written(self, round_trip: float, told: "Future[None]") -> None:
+        self.guarded(lambda: self._succeed_when(told, ServedBy.SHARD, round_trip))
+
+    def not_written(self, error: BaseException) -> None:
+        self.fail(error)
+
+
+class ResilientDecision(_ShardFirst[R]):
+    """An operation with a condition. The shard decides, because what the cache holds may be behind."""
 
     def __init__(
         self,
@@ -41,11 +70,10 @@ class ResilientDecision(Running[R]):
         result: Callable[[bool, Any], R],
     ):
         """The result is made of whether the write was applied, and of the value that stood in its way."""
-        super().__init__(route)
+        super().__init__(route, timeouts)
         self._write = write
         self._overlay = overlay
         self._invalidations = invalidations
-        self._timeouts = timeouts
         self._values = values
         self._of = result
 
@@ -64,22 +92,14 @@ class ResilientDecision(Running[R]):
             self._invalidations.of(key)
             raise
         if outcome.applied:
-            self._tell_the_cache(self._of(True, None), shard_was_quick=stopwatch.seconds < self._timeouts.seconds)
+            self._succeed_when(self._invalidations.of(key), self._of(True, None), stopwatch.seconds)
         else:
             self._overlay.add(key)
             self._values.convert(self, outcome.column, lambda current: self.succeed(self._of(False, current)))
 
-    def _tell_the_cache(self, result: R, shard_was_quick: bool) -> None:
-        told = self._invalidations.of(self.route.operation.key)
-        breaker = self.route.breaker(Work.WRITE)
-        if not breaker.allows():
-            self.succeed(result)
-            return
-        CacheTry(_Told(self, breaker, result, shard_was_quick)).start(lambda: told, self._timeouts)
-
 
 class _Told:
-    def __init__(self, decision: "ResilientDecision[R]", breaker: Breaker, result: R, shard_was_quick: bool):
+    def __init__(self, decision: Running[R], breaker: Breaker, result: R, shard_was_quick: bool):
         self._decision = decision
         self._breaker = breaker
         self._result = result
@@ -111,7 +131,7 @@ class ResilientPut(Running[ServedBy]):
     """
 
     def __init__(
-        self, route: Route, write: DirectWrite, cache: Cache, invalidations: Invalidations, timeouts: Timeouts
+        self, route: Route, write: DirectWrite, cache: Cache, invalidations: Invalidations, timeouts: Timeouts, queues: WriteQueues
     ):
         super().__init__(route)
         self._write = write
@@ -122,10 +142,13 @@ class ResilientPut(Running[ServedBy]):
         self._sending = Sending()
         self._attempt: Optional[SentAttempt] = None
         self._attempt_refused = False
+        self._queues = queues
+        self._member_was_slow = False
 
     def start(self, value: Any) -> "Future[ServedBy]":
         """Takes the value as the cache has it."""
-        if self._breaker.allows():
+        # While the fallbacks of earlier attempts overflow, another attempt would probably end as unknown. So the lane refuses the put.
+        if not self.route.lane.overflows and self._breaker.allows():
             self._attempt = self.route.shard.attempt(self._write.id, self._timeouts.seconds)
             envelope = AttemptEnvelope(self._attempt.attempt, value)
             key, ttl_millis = self.route.operation.key, self._write.ttl_millis
@@ -184,31 +207,21 @@ class ResilientPut(Running[ServedBy]):
 
     def _fall_back(self, attempt: Optional[SentAttempt], member_was_slow: bool = False) -> None:
         """Takes what the cache was asked, where that may arrive at the row at any time."""
-        self.guarded(
-            lambda: self.on_lane(
-                attempt is not None, lambda patience: self._at_the_shard(patience, attempt, member_was_slow)
-            )
-        )
+        self._member_was_slow = member_was_slow
+        shard, attempted = self.route.shard, attempt is not None
+        pending = PendingWrite(self._write, Copies(attempt).on(shard.clock), self._sending, shard.patience(self.route.operation), self)
+        self.guarded(lambda: self.let_in(attempted, lambda: self._queues.add(pending, attempted)))
 
-    def _at_the_shard(self, patience: Patience, attempt: Optional[SentAttempt], member_was_slow: bool) -> None:
-        stopwatch = Stopwatch()
-        try:
-            outcome = self.route.shard.write(self._write, attempt, self._sending, patience)
-        except RunAgain:
-            raise
-        except Exception as failure:
-            self._failed_at_the_shard(failure)
-            return
-        if outcome.applied:
-            if member_was_slow and stopwatch.seconds < self._timeouts.seconds:
-                self._breaker.failed()
-            self._written_at_the_shard()
+    def written(self, round_trip: float, told: "Future[None]") -> None:
+        if self._member_was_slow and round_trip < self._timeouts.seconds:
+            self._breaker.failed()
+        self.succeed(ServedBy.SHARD)
 
     def _written_at_the_shard(self) -> None:
         self._invalidations.of(self.route.operation.key)
         self.succeed(ServedBy.SHARD)
 
-    def _failed_at_the_shard(self, failure: Exception) -> None:
+    def not_written(self, error: BaseException) -> None:
         # Where the shard was never reached and the member has refused as well, nothing is in doubt.
         if self._attempt_refused and self._sending.call_off():
             self.fail(
@@ -219,5 +232,4 @@ class ResilientPut(Running[ServedBy]):
                 )
             )
             return
-        self._invalidations.of(self.route.operation.key)
-        self.fail(failure)
+        self.fail(error)

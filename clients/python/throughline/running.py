@@ -25,7 +25,7 @@ class Running(Generic[R]):
         """Runs it on the shard's lane, where it may block."""
         patience = self.route.shard.patience(self.route.operation)
         patience.others_wait = True
-        self.let_in(attempted, lambda: self.route.lane.run(lambda: self.guarded(lambda: work(patience))))
+        self.let_in(attempted, lambda: self.route.lane.run(lambda: self.guarded(lambda: work(patience)), attempted))
 
     def let_in(self, attempted: bool, enter: Callable[[], object]) -> None:
         """Fails where the shard's lane has no place."""

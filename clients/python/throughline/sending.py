@@ -11,6 +11,10 @@ class Sending:
         self._begun = False
         self._called_off = False
 
+    @property
+    def is_called_off(self) -> bool:
+        return self._called_off
+
     def call_off(self) -> bool:
         """True where nothing of it has been sent; then nothing will be."""
         with self._lock:

@@ -117,6 +117,7 @@ class Settings:
     connections: int
     queue_limit: int
     read_batch_limit: int
+    write_batch_limit: int
     # Whether the user and the password are the client's own login, and not the file's.
     own_login: bool = False
     # The mode of the block security, or an empty text if the file has no such block.
@@ -196,6 +197,7 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
         connections=fallback.number("connections", 4, 1, 100),
         queue_limit=fallback.number("queue-limit", 1000, 1, 1_000_000),
         read_batch_limit=read.number("batch-limit", 256, 1, 10_000),
+        write_batch_limit=write.number("batch-limit", 256, 1, 10_000),
         own_login=login is not None,
         security_mode=root.section("security").text("mode", "require") if root.has("security") else "",
     )
@@ -212,7 +214,7 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
     root.ignore("grid", "members", "strict-lease", "migration", "console", "speed-ups")
     root.ignore("allowed-packages", "security", "resharding")
     connections.ignore("pool-size")
-    write.ignore("timeout", "queue-limit", "batch-limit")
+    write.ignore("timeout", "queue-limit")
     read.ignore("timeout", "queue-limit", "lanes")
     attempts.ignore("tombstone-retention")
     for section in (root, database, connections, write, read, attempts, fallback):

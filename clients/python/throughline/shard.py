@@ -1,14 +1,15 @@
 """One shard as a client sees it: what is sent there is sent again while a primary is replaced."""
 
 import time
+from contextlib import ExitStack, contextmanager
 from copy import copy
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Dict, List, Optional, Sequence, Tuple
+from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Optional, Sequence, Tuple
 
 import psycopg
 from psycopg_pool import ConnectionPool, PoolClosed, PoolTimeout
 
-from throughline import statements
+from throughline import statements, write_statements
 from throughline.attempt import Attempt, SentAttempt
 from throughline.clock import NO_SPREAD, ClockSpread, ShardClock
 from throughline.commit_guard import CommitGuard, Obstacle
@@ -16,7 +17,7 @@ from throughline.connection import ShardConnection
 from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
 from throughline.interceptor_marks import InterceptorMarks
-from throughline.lane import LaneClosed, LaneFull, RowMoved
+from throughline.lane import LaneClosed, LaneFull, RowMoved, connections_for_writes
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation, Verb
 from throughline.own_rights import Denial, OwnRights
@@ -27,8 +28,11 @@ from throughline.rows import Column, Key
 from throughline.sending import Sending
 from throughline.server import Server
 from throughline.settings import Durability, MapSettings, Settings
+from throughline.shares import Shares
 from throughline.standbys import Standbys
 from throughline.statements import Reply
+from throughline.timings import Commits
+from throughline.write_statements import DirectCopy
 
 if TYPE_CHECKING:
     from throughline.client_shards import ClientShards
@@ -61,9 +65,11 @@ class DirectShard:
         self.name = shard
         self.hosts = settings.shards[shard]
         self.is_retired = False
+        self.batch_limit = settings.write_batch_limit
+        self.commits = Commits()
         self._grid = grid
         self._settings = settings
-        self._max_skew = round(settings.max_clock_skew * 1000)
+        self.max_skew = round(settings.max_clock_skew * 1000)
         # The error of a statement that runs into this limit arrives before its connection is given up.
         self._time_limit_millis = round(settings.socket_timeout * 900)
         # write.on-degraded applies to shards with standbys only: elsewhere the flush is all that keeps a write.
@@ -71,7 +77,7 @@ class DirectShard:
         self._guard = CommitGuard(settings.durability, enforced)
         self._primary = Server(settings, shard, settings.shards[shard], "read-write", settings.socket_timeout)
         self.clock = self._primary.clock = copy(clock) if clock else ShardClock()
-        self._read_only = ReadOnlyWatch(self._primary)
+        self.read_only = ReadOnlyWatch(self._primary)
         self._marks = InterceptorMarks()
         self._pool = ConnectionPool(
             connection_class=ShardConnection,
@@ -85,6 +91,10 @@ class DirectShard:
             name=shard,
             open=True,
         )
+        writers = connections_for_writes(settings)
+        self._writers = Shares(writers)
+        # Slow rows must leave a connection to the batches.
+        self._writers_aside = Shares(max(1, writers - 1))
         # When one was lost last: connections from before may lead to the same lost primary, and be silent for as long.
         self._answer_lost = 0.0
         self.standbys = Standbys(settings, shard)
@@ -100,7 +110,7 @@ class DirectShard:
             if self.rights:
                 self.rights.read(connection)
         except psycopg.Error as failure:
-            self._after(connection, failure, FailureKind.of(failure))
+            self.after(connection, failure, FailureKind.of(failure))
         finally:
             self._pool.putconn(connection)
 
@@ -139,7 +149,7 @@ class DirectShard:
     def _owner(self, map: MapSettings, operation: Operation) -> "DirectShard":
         return self._grid.of(map, operation.partition) if self._grid else self
 
-    def _refresh_if_not_served(self, map: MapSettings, failure: psycopg.Error) -> bool:
+    def refresh_if_not_served(self, map: MapSettings, failure: psycopg.Error) -> bool:
         """Tells whether the failure says that a partition is not here. Users' own tables never move."""
         if not self._grid or map.shape or not is_not_served(failure):
             return False
@@ -173,7 +183,7 @@ class DirectShard:
             if self._grid and owner.name != patience.operation.shard:
                 patience.move_to(owner.name)
                 patience.handed_over = copies
-                raise RowMoved(self._grid.lanes[owner.name])
+                raise RowMoved(self._grid.lanes[owner.name].writes)
             outcome = owner._write_here(write, copies, sending, patience)
             if outcome is not None:
                 return outcome
@@ -184,32 +194,43 @@ class DirectShard:
         while not patience.is_over():
             if self._owner(write.map, write.operation) is not self:
                 return None
-            connection = self._connection(patience)
-            if connection is None:
-                if self.rights and (denial := self.rights.refused_login):
-                    raise patience.denied(denial, copies.may_arrive)
-                continue
-            try:
+            with self.connection_for_writes([patience]) as connection:
+                if connection is None:
+                    if self.rights and (denial := self.rights.refused_login):
+                        raise patience.denied(denial, copies.may_arrive)
+                    continue
                 outcome = None
                 if self._takes_writes(connection, write, copies, patience):
                     if not sending.begin():
                         return DirectOutcome(False)
                     outcome = self._send(connection, write, copies, patience)
-            finally:
-                self._pool.putconn(connection)
             if outcome is not None:
                 return outcome
             backoff.pause()
         raise patience.timed_out(copies.may_arrive)
 
+    @contextmanager
+    def connection_for_writes(self, waiting: Sequence[Patience]) -> Iterator[Optional[ShardConnection]]:
+        """Yields None if no connection is to be had just now."""
+        with ExitStack() as held:
+            for share in [self._writers_aside, self._writers] if waiting[0].set_aside else [self._writers]:
+                if not share.acquire(_CONNECT_PATIENCE):
+                    yield None
+                    return
+                held.callback(share.release)
+            connection = self._connection(*waiting)
+            if connection is not None:
+                held.callback(self._pool.putconn, connection)
+            yield connection
+
     def _takes_writes(self, connection: ShardConnection, write: DirectWrite, copies: Copies, patience: Patience) -> bool:
         try:
             if self.rights and (denial := self.rights.before(connection, write.map, write.operation.verb)):
                 raise patience.denied(denial, copies.may_arrive)
-            seconds = self._read_only.check(connection)
+            seconds = self.read_only.check(connection)
         except psycopg.Error as failure:
             patience.note(failure)
-            self._after(connection, failure, FailureKind.of(failure))
+            self.after(connection, failure, FailureKind.of(failure))
             return False
         if seconds is not None:
             patience.meet_read_only(seconds, copies.may_arrive)
@@ -262,7 +283,7 @@ class DirectShard:
                     # The primary's connection decides for the standbys too, whose sessions may be older than "shards enable".
                     partitions = [read.patience.operation.partition for read in reads] if connection.checked and not map.shape else []
                     columns = self._columns(connection, map, [read.key for read in reads], partitions)
-                    self._read_only.check(connection)
+                    self.read_only.check(connection)
                     marked = bool(columns) and self._marks.has(connection, map.name)
                     for read in reads:
                         column = columns.get(read.key)
@@ -273,12 +294,12 @@ class DirectShard:
                     return
                 except psycopg.Error as failure:
                     kind = FailureKind.of(failure)
-                    self._after(connection, failure, kind)
+                    self.after(connection, failure, kind)
                     for read in reads:
                         read.patience.note(failure)
                     if self.rights and _refuse(reads, self.rights.of_statement(map, Verb.LOAD, failure)):
                         return
-                    moved = self._refresh_if_not_served(map, failure)
+                    moved = self.refresh_if_not_served(map, failure)
                     if len(reads) == 1 and not moved and (kind is FailureKind.ROW or reads[0].patience.keeps_failing(failure, kind)):
                         raise reads[0].patience.refused_by_database(failure, may_be_stored=False) from failure
                     # The table, as no read waits for a row.
@@ -300,7 +321,7 @@ class DirectShard:
         owner = self._owner(map, read.patience.operation)
         if not self._grid or owner is self:
             return False
-        lane = self._grid.lanes[owner.name]
+        lane = self._grid.lanes[owner.name].reads
         moved = replace(read, patience=copy(read.patience), held_up=[])
         moved.patience.move_to(owner.name)
         try:
@@ -333,7 +354,7 @@ class DirectShard:
             except psycopg.Error as failure:
                 patience.note(failure)
                 kind = FailureKind.of(failure)
-                self._after(connection, failure, kind)
+                self.after(connection, failure, kind)
                 if kind is FailureKind.ROW:
                     raise patience.refused_by_database(failure, may_be_stored=False) from failure
             finally:
@@ -376,14 +397,14 @@ class DirectShard:
         seal = copies.may_arrive
         asked = time.monotonic()
         deadline = copies.on(self.clock).next_deadline(self.now())
-        spread = self._grid.spread_around(self.clock, copies.first_sent) if self._grid and seal and not write.map.shape else NO_SPREAD
-        parameters = self._parameters(write, deadline, forgotten_from(copies.first_sent - spread.behind))
+        spread = self.spread(write.map, copies)
+        sent = DirectCopy(write, deadline, seal, forgotten_from(copies.first_sent - spread.behind))
         try:
-            reply = self._reply(connection, write, seal, parameters)
+            (reply,) = self.write_copies(connection, [sent], self._time_limit_millis, statements.LOCK_LIMIT_MILLIS)
         except psycopg.Error as failure:
             patience.note(failure)
             kind = FailureKind.of_write(failure, connection.info.transaction_status)
-            self._after(connection, failure, kind)
+            self.after(connection, failure, kind)
             if kind is FailureKind.ROW:
                 if self.rights and (denial := self.rights.of_statement(write.map, write.operation.verb, failure)):
                     raise patience.denied(denial, seal) from failure
@@ -394,7 +415,7 @@ class DirectShard:
                 raise patience.refused_by_database(failure, seal) from failure
             if kind is FailureKind.MAYBE_STORED:
                 copies.lost()
-            elif is_wait_for_switch(failure) or self._refresh_if_not_served(write.map, failure):
+            elif is_wait_for_switch(failure) or self.refresh_if_not_served(write.map, failure):
                 return None
             elif isinstance(failure, psycopg.errors.LockNotAvailable):
                 self._locked(connection, write, copies, patience)
@@ -404,7 +425,10 @@ class DirectShard:
                 raise patience.refused_by_database(failure, seal) from failure
             return None
         self._primary.clock.correct(reply.now, asked, time.monotonic())
-        return self._settled(write, reply, deadline, copies, spread, patience)
+        return self.settled(write, reply, deadline, copies, spread, patience)
+
+    def spread(self, map: MapSettings, copies: Copies) -> ClockSpread:
+        return self._grid.spread_around(self.clock, copies.first_sent) if self._grid and copies.may_arrive and not map.shape else NO_SPREAD
 
     def _locked(self, connection: ShardConnection, write: DirectWrite, copies: Copies, patience: Patience) -> None:
         """Returns while the row may still be waited for: to the end where a commit holds it that waits for the standbys, as this
@@ -426,7 +450,7 @@ class DirectShard:
                 raise patience.locked(holders, copies.may_arrive)
             patience.note(psycopg.errors.LockNotAvailable(holders.story))
 
-    def _after(self, connection: ShardConnection, failure: psycopg.Error, kind: FailureKind) -> None:
+    def after(self, connection: ShardConnection, failure: psycopg.Error, kind: FailureKind) -> None:
         if kind is FailureKind.MAYBE_STORED:
             self._renew(connection)
         else:
@@ -451,52 +475,39 @@ class DirectShard:
         if self._grid and connection.checked and not self._grid.enabled.is_set():
             self._grid.refresh()
 
-    def _reply(
-        self, connection: ShardConnection, write: DirectWrite, seal: bool, parameters: Dict[str, Any]
-    ) -> Reply:
+    def write_copies(self, connection: ShardConnection, copies: Sequence[DirectCopy], time_limit: int, lock_limit: int) -> List[Reply]:
+        """Sends one transaction, and returns a reply for each copy. The limits are in milliseconds. Raises psycopg.Error."""
+        first = copies[0].write
         connection.warned = False
         # A remove has no value that an interceptor could change.
-        condition = "false" if write.value is None else self._marks.condition(connection)
-        of_long_key = statements.long_key_parameters(write.map, write.operation.key, write.operation.partition)
-        queries = statements.write(write.map, write.kind, seal, self._guard, write.fields.columns, condition, bool(of_long_key))
-        begin = [queries[0], statements.HOLD] if connection.checked and not write.map.shape else queries[:1]
-        results = connection.in_one_round_trip([*begin, *queries[1:]], {**parameters, **of_long_key})
-        before, *_, row, _, _, _, after = results[len(begin) :]
-        obstacle, intercepted, marked, _ = _row(before)
-        taken, not_before, column, attempts, now = _row(row)
-        in_force, only_standbys = _row(after)
-        # A cancelled wait for the standbys is reported as a success with a warning. Without a seal, a write that the row has not
-        # taken has changed nothing.
-        durable = (taken or seal) and Obstacle[obstacle] is Obstacle.NONE and in_force and not connection.warned
+        condition = "false" if first.value is None else self._marks.condition(connection)
+        begin = write_statements.begin(copies, self._guard, condition, connection.checked and not first.map.shape, time_limit, lock_limit)
+        writes = write_statements.rows(copies, self.max_skew)
+        results = connection.in_one_round_trip([*begin, *writes, *write_statements.commit(first.map, self._guard)])
+        obstacle, intercepted, marked, _ = _row(results[len(begin) - 2])
+        rows = results[len(begin) + len(writes) - 1].fetchall()
+        in_force, only_standbys = _row(results[-1])
+        stored = sum(taken for taken, *_ in rows)
+        self.commits.add(stored)
+        # Without a seal, a write that its row has not taken has changed nothing.
+        changed = stored > 0 or any(copy.seal for copy in copies)
+        # A cancelled wait for the standbys is reported as a success with a warning.
+        durable = changed and Obstacle[obstacle] is Obstacle.NONE and in_force and not connection.warned
         if durable and not only_standbys:
             durable = self._guard.reaches_a_standby(connection, self._settings.socket_timeout)
-        return Reply(taken, not_before, column, tuple(attempts or ()), now, Obstacle[obstacle], intercepted, durable, marked)
+        return [
+            Reply(taken, not_before, column, tuple(attempts or ()), now, Obstacle[obstacle], intercepted, durable, marked)
+            for taken, not_before, column, attempts, now in rows
+        ]
 
-    def _parameters(self, write: DirectWrite, deadline: int, forgotten_from: int) -> Dict[str, Any]:
-        return {
-            "map": write.map.name,
-            "key": write.operation.key,
-            "partition": write.operation.partition,
-            "value": write.value,
-            "expected": write.expected,
-            "deadline": deadline,
-            "id": write.id,
-            "ttl": write.ttl_millis,
-            "time_limit": str(self._time_limit_millis),
-            "max_skew": self._max_skew,
-            "forgotten_from": forgotten_from,
-            # The statements on a user's table take arrays, because members send them for whole batches.
-            "keys": [write.operation.key],
-            "key_text": str(write.operation.key) if write.map.shape else None,
-            "documents": [write.fields.document],
-            "deadlines": [deadline],
-            "ids": [write.id],
-        }
+    def time_limit_of_batch(self, rows: int, size: int) -> int:
+        """Returns milliseconds, as members allow them (TimeLimits.java). A batch that needs longer is split, so it holds up no others."""
+        return min(self._time_limit_millis, round(max(250, self._settings.socket_timeout * 50) + rows / 4 + size / 10_000))
 
-    def _settled(
+    def settled(
         self, write: DirectWrite, reply: Reply, deadline: int, copies: Copies, spread: ClockSpread, patience: Patience
     ) -> Optional[DirectOutcome]:
-        found = verdict(write, reply, deadline, copies.first_sent, self._max_skew, self._guard.enforced, spread)
+        found = verdict(write, reply, deadline, copies.first_sent, self.max_skew, self._guard.enforced, spread)
         if found is Verdict.WRITTEN:
             if self._guard.enforced and not reply.durable:
                 raise patience.on_one_machine()
@@ -549,5 +560,9 @@ class Backoff:
         self._next = 0.02
 
     def pause(self) -> None:
-        time.sleep(self._next)
-        self._next = min(2 * self._next, 0.5)
+        time.sleep(self.next())
+
+    def next(self) -> float:
+        """Returns the seconds of the pause, for a caller that does not sleep."""
+        seconds, self._next = self._next, min(2 * self._next, 0.5)
+        return seconds

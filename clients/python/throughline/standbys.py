@@ -136,7 +136,7 @@ def _ask(
     """Its answer, and whether it had replayed enough, which one that is lost doesn't tell."""
     try:
         queries = statements.read_on_standby(map, bool(parameters["partitions"]))
-        look, found = standby.connection.in_one_round_trip(queries, parameters)
+        look, found = standby.connection.in_one_round_trip([(query, parameters) for query in queries])
         is_standby, fresh = look.fetchone() or (False, False)
         rows = found.fetchall()
     except psycopg.Error as failure:

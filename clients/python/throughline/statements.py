@@ -1,8 +1,8 @@
 """The SQL of a client. The texts for a user's own table are in table_statements.py.
 
-A write to one row, in one round trip: BEGIN, the commit guard, a seal where an earlier copy of it may still be on its way, the guarded
-write, what the row says now, COMMIT, and a look at the replication that the commit was released by. The row is the guard:
-a later deadline refuses every copy with an earlier one. The Java client sends the same statements on a map's rows, and
+A write takes one round trip (write_statements.py): BEGIN, the commit guard, the guarded writes, a seal for each row that an earlier copy
+may still reach, what the rows say now, COMMIT, and a look at the replication that the commit was released by. The row is the
+guard: a later deadline refuses every copy with an earlier one. The Java client sends the same statements on a map's rows, and
 clients/vectors/statements.json holds both clients to them.
 
 Text between << and >> is kept only for the table of a pattern, whose primary key is the map's name and the key. Text between
@@ -17,13 +17,14 @@ from typing import Any, Dict, List, Optional, Tuple
 
 from psycopg import sql
 
-from throughline.commit_guard import CommitGuard, Obstacle
+from throughline.commit_guard import Obstacle
 from throughline.rows import Column, Key, KeyType, ValueType
-from throughline.serialized import LongKey
 from throughline.settings import MapSettings
 from throughline.table_shape import TableShape
 from throughline.table_statements import NOW as _NOW
-from throughline.table_statements import TableStatements
+from throughline.table_statements import TableStatements, none_forgotten
+
+LOCK_LIMIT_MILLIS = 100
 
 # As the members' sessions have it (ShardDataSource.java): a server notices within ten seconds that this client is gone, and ends
 # what it left open, which may hold a row. What is stricter stays. Warnings must arrive: one of them says that a commit is on
@@ -33,7 +34,7 @@ from throughline.table_statements import TableStatements
 # "shards enable" finds this session by the advisory lock (CLIENT_LOCK in RoutesTable.java).
 # Without follows_routes, sql/routes/earlier_commands.sql could take the session for one of an earlier release.
 # The last four settings are for users' tables, and SessionSettings.java explains them.
-SESSION = """
+SESSION = f"""
 SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
 FROM (VALUES ('tcp_keepalives_idle', 5), ('tcp_keepalives_interval', 1), ('tcp_keepalives_count', 5),
              ('tcp_user_timeout', 10000)) AS session (name, own)
@@ -42,7 +43,7 @@ UNION ALL SELECT set_config('throughline.follows_routes', 'on', false)
 UNION ALL SELECT set_config('client_min_messages', 'warning', false)
 UNION ALL SELECT set_config('row_security', 'off', false)
 UNION ALL SELECT set_config('default_transaction_isolation', 'read committed', false)
-UNION ALL SELECT set_config('lock_timeout', '100ms', false)
+UNION ALL SELECT set_config('lock_timeout', '{LOCK_LIMIT_MILLIS}ms', false)
 UNION ALL SELECT set_config('TimeZone', NULL, false)
 UNION ALL SELECT set_config('extra_float_digits', '1', false)
 UNION ALL SELECT set_config('bytea_output', 'hex', false)
@@ -132,8 +133,9 @@ _KNOWS_EXPIRY = (
     "<[ AND (SELECT set_config('throughline.plain', {table_text}, true)) IS NOT NULL]>"
 )
 
-# These two make sure that the shard serves the rows. A shard understands them only after "shards enable".
+# These three make sure that the shard serves the rows. A shard understands them only after "shards enable".
 HOLD = sql.Composed([sql.SQL("SELECT throughline.hold_partition(%(partition)s::integer)")])
+REQUIRE = sql.Composed([sql.SQL("SELECT throughline.require_partitions(%(partitions)s::integer[])")])
 _REQUIRE = sql.SQL(" UNION ALL SELECT NULL, NULL WHERE NOT throughline.require_partitions(%(partitions)s::integer[])")
 
 # On a map with interceptors, a client may not write a value, but must still keep its earlier copies out.
@@ -143,11 +145,16 @@ _MAY_SEAL = "current_setting('throughline.may_write', true) IN ('true', 'seal')"
 _SEAL = f"""
 INSERT INTO {{table}} AS row (<<map, >>key, partition, not_before, written_at)
 SELECT <<given.map, >>given.key, given.partition, given.deadline - 1, clock_timestamp()
-FROM (VALUES (<<%(map)s::text, >>%(key)s::{{key_type}}, %(partition)s::smallint, %(deadline)s::bigint))
-    AS given (<<map, >>key, partition, deadline)
+FROM {{given}} AS given (<<map, >>key, partition, deadline)
 WHERE given.deadline <= {_NOW} + %(max_skew)s AND {_MAY_SEAL}{_KNOWS_EXPIRY}
 ON CONFLICT (<<map, >>key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
 WHERE row.not_before < excluded.not_before"""
+
+SEAL_ONE = _SEAL.replace("{given}", "(VALUES (<<%(map)s::text, >>%(key)s::{key_type}, %(partition)s::smallint, %(deadline)s::bigint))")
+
+_ADDRESSES = "<<%(maps)s::text[], >>%(keys)s::{key_type}[], %(partitions)s::smallint[]"
+
+SEAL_MANY = _SEAL.replace("{given}", f"unnest({_ADDRESSES}, %(deadlines)s::bigint[])")
 
 # Gives a long key a row with its bytes, and locks it. The other statements know only its digest (EntriesLongKeys.java).
 _RESERVE = f"""
@@ -162,6 +169,9 @@ _GIVEN = """(VALUES (<<%(map)s::text, >>%(key)s::{key_type}, %(partition)s::smal
 
 _GUARD_ALLOWS = "current_setting('throughline.may_write', true) = 'true'"
 
+RESERVE_TO_WRITE = _RESERVE.replace("{condition}", _GUARD_ALLOWS)
+RESERVE_TO_SEAL = _RESERVE.replace("{condition}", _MAY_SEAL)
+
 _MAY_WRITE = f"""given.deadline <= {_NOW} + %(max_skew)s
     AND {_GUARD_ALLOWS}{_KNOWS_EXPIRY}"""
 
@@ -171,16 +181,23 @@ _NOT_FORGOTTEN = "coalesce(row.attempts[8], 0) < %(forgotten_from)s"
 
 _UPSERT = f"""
 INSERT INTO {{table}} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{_END_COLUMNS})
-SELECT <<given.map, >>given.key, given.partition, given.value, given.deadline, ARRAY[given.id, {_NOW}],
+SELECT <<given.map, >>given.key, given.partition, {{value}}, given.deadline, ARRAY[given.id, {_NOW}],
     clock_timestamp(){_END_VALUES}
-FROM {_GIVEN}
+FROM {{given}}
 WHERE {_MAY_WRITE}
 ON CONFLICT (<<map, >>key) DO UPDATE
 SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
     not_before = excluded.not_before, attempts = (excluded.attempts || row.attempts)[1:8]{_NEW_END}
 WHERE row.not_before < excluded.not_before
     AND (row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))
-    AND {_NOT_FORGOTTEN}"""
+    AND """
+
+_UPSERT_ONE = _UPSERT.replace("{value}", "given.value").replace("{given}", _GIVEN) + _NOT_FORGOTTEN
+
+_MANY_GIVEN = f"""unnest({_ADDRESSES}, %(values)s::{{parameter_type}}[], %(deadlines)s::bigint[], %(ids)s::bigint[][[, %(ttls)s::bigint[] ]])
+    AS given (<<map, >>key, partition, value, deadline, id[[, ttl]])"""
+
+UPSERT_MANY = _UPSERT.replace("{value}", "given.value{from_parameter}").replace("{given}", _MANY_GIVEN) + none_forgotten("excluded.attempts[1]")
 
 _IF_ABSENT = " AND row.value IS NULL"
 _IF_ABSENT_OR_EXPIRED = f" AND NOT ({_ROW_IS_LIVE})"
@@ -199,9 +216,22 @@ WHERE <<row.map = given.map AND >>row.key = given.key AND {_MAY_WRITE}
 
 _OUTCOME = f"""
 SELECT given.id = ANY (coalesce(row.attempts, '{{{{}}}}')), coalesce(row.not_before, 0),
-    [[CASE WHEN {_ROW_IS_LIVE} THEN ]]row.value{{as_written}}[[ END]], row.attempts, {_NOW}
+    [[CASE WHEN {_ROW_IS_LIVE} THEN ]]row.value{{as_written}}[[ END]], row.attempts, {_NOW}"""
+
+OUTCOME_OF_ONE = f"""{_OUTCOME}
 FROM (VALUES (<<%(map)s::text, >>%(key)s::{{key_type}}, %(id)s::bigint)) AS given (<<map, >>key, id)
 LEFT JOIN {{table}} AS row ON <<row.map = given.map AND >>row.key = given.key"""
+
+OUTCOME_OF_MANY = f"""{_OUTCOME}
+FROM unnest(<<%(maps)s::text[], >>%(keys)s::{{key_type}}[], %(ids)s::bigint[]) WITH ORDINALITY AS given (<<map, >>key, id, number)
+LEFT JOIN LATERAL (SELECT * FROM {{table}} AS row WHERE <<row.map = given.map AND >>row.key = given.key OFFSET 0) AS row ON true
+ORDER BY given.number"""
+
+LIMIT_TIME = "SELECT set_config('statement_timeout', %(time_limit)s, true), set_config('lock_timeout', %(lock_limit)s, true)"
+
+# Deferred constraints run while the transaction is open: their error in the COMMIT could not be told from one behind it.
+# The time limit is lifted before the COMMIT, whose cancelled wait for the standbys would be reported as a success.
+COMMIT = ("SET CONSTRAINTS ALL IMMEDIATE", "SET LOCAL statement_timeout = 0", "COMMIT")
 
 _READ = "SELECT key, value{as_written} FROM {table} AS entry WHERE key = ANY (%(keys)s::{key_type}[]) AND " + _LIVE
 
@@ -260,58 +290,17 @@ WHERE on_table AND session.pid <> pg_backend_pid() AND (of_table OR of_row OR xa
 ORDER BY xact_start"""
 
 
-@lru_cache(maxsize=1024)
-def write(
-    map: MapSettings,
-    kind: Kind,
-    seal: bool,
-    guard: CommitGuard,
-    columns: Tuple[str, ...] = (),
-    marked: str = "false",
-    long_key: bool = False,
-) -> List[sql.Composed]:
-    """Brings second what the guard found before, fifth from the end what the row says now, and last what the guard found after.
-
-    The columns are those that are written in a user's table. If the condition `marked` holds, only the seal is written.
-    """
-    rows = _write_user_row(_of_table(map, map.shape), kind, seal, columns) if map.shape else _write_entry(map, kind, seal, long_key)
-    # Deferred constraints run while the transaction is open: their error in the COMMIT could not be told from one behind it.
-    # The time limit is lifted before the COMMIT, whose cancelled wait for the standbys would be reported as a success.
-    before = ["BEGIN", guard.before(marked), "SELECT set_config('statement_timeout', %(time_limit)s, true)"]
-    after = ["SET CONSTRAINTS ALL IMMEDIATE", "SET LOCAL statement_timeout = 0", "COMMIT", guard.after()]
-    return [*(_composed(map, query) for query in before), *rows, *(_composed(map, query) for query in after)]
-
-
-def _write_entry(map: MapSettings, kind: Kind, seal: bool, long_key: bool) -> List[sql.Composed]:
-    guarded = _REPLACE if kind is Kind.REPLACE else _UPSERT
-    if kind is Kind.PUT_IF_ABSENT:
-        guarded += _IF_ABSENT_OR_EXPIRED if map.rows_expire else _IF_ABSENT
-
-    def reserve(condition: str) -> List[str]:
-        return [_RESERVE.replace("{condition}", condition)] if long_key else []
-
-    sealing = [*reserve(_MAY_SEAL), _SEAL] if seal else []
-    return [_composed(map, query) for query in (*sealing, *reserve(_GUARD_ALLOWS), guarded, _OUTCOME)]
-
-
-def long_key_parameters(map: MapSettings, key: Key, partition: int) -> Dict[str, Any]:
-    """Returns the further parameters that the write of a long key needs, and none for a short key."""
-    if not isinstance(key, LongKey):
-        return {}
-    return {**read_parameters(map, [key]), "partitions": [partition], "long_keys": [key.whole]}
-
-
-def _write_user_row(table: TableStatements, kind: Kind, seal: bool, columns: Tuple[str, ...]) -> List[sql.Composed]:
-    writes = {Kind.PUT: table.put, Kind.PUT_IF_ABSENT: table.put_if_absent, Kind.REPLACE: table.replace}
-    written = table.remove() if kind is Kind.REMOVE else writes[kind](columns)
-    return [_verbatim(query) for query in (*([table.seal()] if seal else []), table.admit(), *written, table.outcome())]
+def conditional(map: MapSettings, kind: Kind) -> str:
+    if kind is Kind.REPLACE:
+        return _REPLACE
+    return _UPSERT_ONE + (_IF_ABSENT_OR_EXPIRED if map.rows_expire else _IF_ABSENT)
 
 
 @lru_cache(maxsize=None)
 def read(map: MapSettings, checked: bool = False) -> sql.Composed:
     if checked:
         return read(map) + _REQUIRE
-    return _verbatim(_of_table(map, map.shape).read()) if map.shape else _composed(map, _read(map))
+    return verbatim(of_table(map, map.shape).read()) if map.shape else composed(map, _read(map))
 
 
 def _read(map: MapSettings) -> str:
@@ -324,30 +313,30 @@ def read_parameters(map: MapSettings, keys: List[Key]) -> Dict[str, Any]:
 
 @lru_cache(maxsize=None)
 def read_on_standby(map: MapSettings, checked: bool = False) -> List[sql.Composed]:
-    rows = read(map) + _composed(map, _NOT_EXPIRING + _ON_STANDBY)
-    return [_composed(map, _LOOK), rows + _REQUIRE if checked else rows]
+    rows = read(map) + composed(map, _NOT_EXPIRING + _ON_STANDBY)
+    return [composed(map, _LOOK), rows + _REQUIRE if checked else rows]
 
 
 @lru_cache(maxsize=None)
 def locker(map: MapSettings) -> sql.Composed:
-    return _verbatim(_of_table(map, map.shape).locker()) if map.shape else _composed(map, _LOCKER)
+    return verbatim(of_table(map, map.shape).locker()) if map.shape else composed(map, _LOCKER)
 
 
 @lru_cache(maxsize=None)
 def lock_holders(map: MapSettings) -> sql.Composed:
-    return _composed(map, _LOCK_HOLDERS)
+    return composed(map, _LOCK_HOLDERS)
 
 
-def _of_table(map: MapSettings, shape: TableShape) -> TableStatements:
+def of_table(map: MapSettings, shape: TableShape) -> TableStatements:
     return TableStatements(shape, KeyType.of(map).column_type)
 
 
-def _verbatim(text: str) -> sql.Composed:
-    """A user's names may contain braces and the marks that _composed looks for."""
+def verbatim(text: str) -> sql.Composed:
+    """A user's names may contain braces and the marks that composed looks for."""
     return sql.Composed([sql.SQL(text)])
 
 
-def _composed(map: MapSettings, text: str) -> sql.Composed:
+def composed(map: MapSettings, text: str) -> sql.Composed:
     values = ValueType.of(map)
     text = re.sub("<<(.*?)>>", r"\1" if map.shares_table else "", text)
     text = re.sub(r"\[\[(.*?)]]", r"\1" if map.rows_expire else "", text)
@@ -355,10 +344,12 @@ def _composed(map: MapSettings, text: str) -> sql.Composed:
     table = sql.Identifier(map.schema, "entries")
     return sql.SQL(text).format(
         table=table,
-        table_name=sql.SQL(_of_table(map, map.shape).name_literal) if map.shape else sql.Literal(table.as_string(None)),
+        table_name=sql.SQL(of_table(map, map.shape).name_literal) if map.shape else sql.Literal(table.as_string(None)),
         row=sql.SQL("target" if map.shape else "entry"),
         table_text=sql.Literal(f'"{map.schema}".entries'),
         key_type=sql.SQL(KeyType.of(map).column_type),
         type=sql.SQL(values.column_type),
+        parameter_type=sql.SQL("text" if values.as_written else values.column_type),
+        from_parameter=sql.SQL(f"::{values.column_type}" if values.as_written else ""),
         as_written=sql.SQL(values.as_written),
     )

@@ -17,6 +17,11 @@ NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint"
 _DEFERRED_TRIGGERS = "SET CONSTRAINTS ALL IMMEDIATE"
 
 
+def none_forgotten(id: str) -> str:
+    """The update branch of an upsert sees only the table's columns, so it finds each row's time by the id of its operation."""
+    return f"coalesce(row.attempts[8], 0) < (%(forgotten_froms)s::bigint[])[array_position(%(ids)s::bigint[], {id})]"
+
+
 class TableStatements:
     """The texts are for psycopg, so a percent sign in a name is doubled."""
 
@@ -51,9 +56,9 @@ class TableStatements:
 
     def seal(self) -> str:
         return f"""INSERT INTO {self._guards} (table_name, key, not_before, written_at)
-            SELECT {self.name_literal}, %(key_text)s, given.deadline - 1, clock_timestamp()
-            FROM (VALUES (%(deadline)s::bigint)) AS given (deadline)
-            WHERE given.deadline <= {NOW} + %(max_skew)s
+            SELECT {self.name_literal}, batch.key::text, batch.deadline - 1, clock_timestamp()
+            FROM unnest({self._keys}, %(deadlines)s::bigint[]) AS batch (key, deadline)
+            WHERE batch.deadline <= {NOW} + %(max_skew)s
             ON CONFLICT (table_name, key) DO UPDATE SET not_before = excluded.not_before, written_at = excluded.written_at
             WHERE row.not_before < excluded.not_before"""
 
@@ -66,18 +71,20 @@ class TableStatements:
                 AND current_setting('throughline.may_write', true) = 'true'
             ON CONFLICT (table_name, key) DO UPDATE SET admitted = excluded.admitted, written_at = excluded.written_at
             WHERE row.not_before < excluded.admitted[2] AND (row.attempts IS NULL OR excluded.admitted[1] <> ALL (row.attempts))
-                AND coalesce(row.attempts[8], 0) < %(forgotten_from)s"""
+                AND {none_forgotten("excluded.admitted[1]")}"""
 
-    def put(self, columns: Sequence[str]) -> list[str]:
+    def merge(self, columns: Sequence[str]) -> str:
         names, values = self._inserted(columns)
-        merge = f"""MERGE INTO {self._table} USING {self._source}
+        return f"""MERGE INTO {self._table} USING {self._source}
             ON {self._key} = source.key AND {self._key} = ANY ({self._keys})
             WHEN MATCHED THEN {"UPDATE " + self._assignments(columns) if columns else "DO NOTHING"}
             WHEN NOT MATCHED THEN INSERT {names} VALUES ({values})"""
+
+    def remember_puts(self) -> list[str]:
         # A trigger may skip an update that changes nothing.
         unchanged = "row_to_json(json_populate_record(target.*, batch.document::json))::text = row_to_json(target.*)::text"
         taken = self._has_row(f" AND (age(target.xmin) <= 0 OR {unchanged})")
-        return [merge, _DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
+        return [_DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
 
     def remove(self) -> list[str]:
         delete = f"""DELETE FROM {self._table}
@@ -100,8 +107,9 @@ class TableStatements:
     def outcome(self) -> str:
         return f"""SELECT batch.id = ANY (coalesce(row.attempts, '{{}}')), coalesce(row.not_before, 0),
                 (SELECT {self._document} FROM {self._table} WHERE {self._key} = batch.key), row.attempts, {NOW}
-            FROM unnest({self._keys}, %(ids)s::bigint[]) AS batch (key, id)
-            LEFT JOIN LATERAL (SELECT * FROM {self._guards} WHERE {self._is_guard} OFFSET 0) AS row ON true"""
+            FROM unnest({self._keys}, %(ids)s::bigint[]) WITH ORDINALITY AS batch (key, id, number)
+            LEFT JOIN LATERAL (SELECT * FROM {self._guards} WHERE {self._is_guard} OFFSET 0) AS row ON true
+            ORDER BY batch.number"""
 
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
         names = ", ".join(_identifier(name) for name in (self._shape.key, *columns))

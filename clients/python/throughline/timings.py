@@ -1,4 +1,4 @@
-"""How often operations ended in what, and after how long."""
+"""How often operations ended in what, after how long, and in how many commits."""
 
 from __future__ import annotations
 
@@ -38,7 +38,28 @@ class Timings:
         return sum(count for (_, served, _), (count, _) in self.all().items() if served == ServedBy.SHARD.value)
 
 
-def timed(method: F) -> F:
+class Commits:
+    """Those of a client's direct writes on one shard. Thread-safe.
+
+    Attributes:
+        total: how many commits have stored something, and how many rows they have stored.
+    """
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self.total = 0, 0
+
+    def add(self, rows: int) -> None:
+        if rows:
+            with self._lock:
+                self.total = self.total[0] + 1, self.total[1] + rows
+
+
+def timed_as(operation: str) -> Callable[[F], F]:
+    return lambda method: timed(method, operation)
+
+
+def timed(method: F, operation: str = "") -> F:
     """For a method of an object with ``timings``, which returns an operation's future."""
 
     @wraps(method)
@@ -46,7 +67,7 @@ def timed(method: F) -> F:
         begun = time.monotonic()
 
         def add(served: str, outcome: str) -> None:
-            self.timings.add(method.__name__, time.monotonic() - begun, served, outcome)
+            self.timings.add(operation or method.__name__, time.monotonic() - begun, served, outcome)
 
         try:
             future = method(self, *arguments)

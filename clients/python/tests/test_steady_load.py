@@ -1,0 +1,131 @@
+"""At half of its highest rate, the client holds its puts' latency through every fault of the members. Run it with -s to see the figures."""
+
+import os
+import subprocess
+import time
+import urllib.request
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+import throughline
+from grid_under_test import GridUnderTest
+from steady_load import Period, SteadyLoad
+
+pytestmark = pytest.mark.soak
+
+DIRECTORY = Path(__file__).resolve().parents[1] / "target" / "load-grid"
+RECOVERY_SECONDS = 5
+
+
+def run(*arguments: str) -> None:
+    environment = {**os.environ, "GRID_JVM_OPTIONS": "-XX:TieredStopAtLevel=1"}
+    subprocess.run([os.environ["GRID_COMMAND"], *arguments, "--dir", DIRECTORY], check=True, env=environment)
+
+
+@pytest.fixture(scope="module")
+def load() -> Iterator[SteadyLoad]:
+    """It has a grid of its own, because the members are killed."""
+    if DIRECTORY.exists():
+        run("destroy", "--yes")  # A killed run has left it behind.
+    try:
+        run("up", "--detach")
+        grid = GridUnderTest.of(DIRECTORY)
+        with throughline.connect(grid.settings_file, grid.members) as client, closing(SteadyLoad(client.async_map("kv"))) as load:
+            yield load
+    finally:
+        run("destroy", "--yes")
+
+
+@pytest.fixture(scope="module")
+def highest_rate(load: SteadyLoad) -> float:
+    load.highest_rate(10)  # The members warm up.
+    return load.highest_rate(5)
+
+
+@pytest.fixture
+def members(load: SteadyLoad, highest_rate: float) -> GridUnderTest:
+    """The members are well, and the load runs at half of the highest rate."""
+    load.set_rate(highest_rate / 2)
+    return GridUnderTest.of(DIRECTORY)
+
+
+def when_well(members: GridUnderTest) -> float:
+    """Waits until all members are ready, and returns that time."""
+
+    def is_ready(metrics_url: str) -> bool:
+        try:
+            with urllib.request.urlopen(metrics_url.replace("/metrics", "/health/ready"), timeout=2):
+                return True
+        except OSError:
+            return False
+
+    deadline = time.monotonic() + 180
+    while not all(is_ready(url) for url in members.metrics_urls):
+        assert time.monotonic() < deadline
+        time.sleep(0.5)
+    return time.monotonic()
+
+
+def shown(name: str, period: Period) -> Period:
+    print(f"\n{name}: {period}")
+    return period
+
+
+def assert_rate_is_held(load: SteadyLoad, begun: float, well: float) -> None:
+    """Takes when the fault began, and when it was over."""
+    recovered = well + RECOVERY_SECONDS
+    after = load.between(recovered, recovered + 3)
+    whole = shown("until recovered", load.between(begun, recovered))
+    shown("afterwards", after)
+    for period in (whole, after):
+        assert period.failures == {}
+        assert period.put_seconds(0.99) < 1
+    assert after.direct_share < 0.5
+
+
+def test_with_no_fault(load: SteadyLoad, members: GridUnderTest):
+    assert_rate_is_held(load, time.monotonic(), time.monotonic())
+
+
+def test_with_a_slow_member(load: SteadyLoad, members: GridUnderTest):
+    begun = time.monotonic()
+    while time.monotonic() < begun + 10:
+        with members.stalled(members.members[0]):
+            time.sleep(0.6)
+        time.sleep(0.1)
+    assert_rate_is_held(load, begun, time.monotonic())
+
+
+def test_past_saturation_the_excess_is_refused_and_the_client_recovers(load: SteadyLoad, members: GridUnderTest, highest_rate: float):
+    begun = time.monotonic()
+    load.set_rate(4 * highest_rate)
+    time.sleep(10)
+    load.set_rate(highest_rate / 2)
+    dropped = time.monotonic()
+    after = shown("afterwards", load.between(dropped + RECOVERY_SECONDS, dropped + RECOVERY_SECONDS + 3))
+    overload = shown("overload", load.between(begun, dropped))
+    print(f"at most {load.most_under_way} calls were under way")
+    assert set(overload.failures) <= {"REFUSED OVERLOADED"}
+    # Each of the two shards has a queue for reads and one for writes, and each queue takes up to twice fallback.queue-limit.
+    assert load.most_under_way < 2 * 2 * 2 * 1000
+    assert len(overload.puts) / overload.seconds > 0.8 * highest_rate
+    assert after.failures == {}
+    assert after.put_seconds(0.99) < 1
+    assert after.direct_share < 0.5
+
+
+def test_with_a_member_frozen_for_twenty_seconds(load: SteadyLoad, members: GridUnderTest):
+    begun = time.monotonic()
+    with members.stalled(members.members[0]):
+        time.sleep(20)
+    time.sleep(2)  # It learns that it has been removed.
+    assert_rate_is_held(load, begun, when_well(members))
+
+
+def test_with_all_members_killed(load: SteadyLoad, members: GridUnderTest):
+    begun = time.monotonic()
+    members.kill_members()
+    time.sleep(1)
+    assert_rate_is_held(load, begun, when_well(members))
