@@ -26,6 +26,9 @@ final class Fallbacks implements AutoCloseable {
     private static final int CORES = Math.max(2, Runtime.getRuntime().availableProcessors());
     private static final int BLOCKING_CALLS = 16;
 
+    /** A sweep would make a shorter delay more than a tenth longer. */
+    private static final Duration SHORTEST_SWEPT = Timeouts.SWEEP.multipliedBy(10);
+
     private final FallbackConfig config;
     private final Duration patienceWithMembers;
     private final DirectGrid shards;
@@ -36,6 +39,7 @@ final class Fallbacks implements AutoCloseable {
     private final ReadReports readReports = new ReadReports();
     private final ClientMeters meters;
     private final ScheduledThreadPoolExecutor timer = newTimer();
+    private final Timeouts timeouts = new Timeouts();
     private final ExecutorService completions = newPool("throughline-client", CORES);
     private final ExecutorService deserializers = newPool("throughline-client-deserializer", CORES);
     private final ExecutorService blockingCalls = newPool("throughline-client-call", BLOCKING_CALLS);
@@ -136,6 +140,9 @@ final class Fallbacks implements AutoCloseable {
 
     /** Runs something short; not at all if it is cancelled before, and at once where this client is being closed. */
     Future<?> after(Duration delay, Runnable task) {
+        if (delay.compareTo(SHORTEST_SWEPT) >= 0) {
+            return timeouts.after(delay, task);
+        }
         try {
             return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closing) {
@@ -168,7 +175,9 @@ final class Fallbacks implements AutoCloseable {
     public void close() {
         timer.shutdown(); // what waits for the cache still goes to its shard in time
         try {
-            if (!timer.awaitTermination(config.cacheTimeout().plusSeconds(2).toMillis(), TimeUnit.MILLISECONDS)) {
+            Duration patience = config.cacheTimeout().plusSeconds(2);
+            timeouts.close(patience);
+            if (!timer.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 timer.shutdownNow();
             }
         } catch (InterruptedException e) {

@@ -62,6 +62,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private final RowObjects objects;
     private final Fallbacks fallbacks;
     private final ThroughMembers members;
+    private final SharedGets<V> gets;
 
     ResilientKeyedMap(HazelcastInstance hazelcast, String name, DirectMap rows, Fallbacks fallbacks) {
         this.map = hazelcast.getMap(name);
@@ -78,6 +79,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         this.rows = rows;
         this.fallbacks = fallbacks;
         this.members = new ThroughMembers(map, cache, objects, fallbacks);
+        this.gets = new SharedGets<>(name, reader, objects, fallbacks, this::started);
     }
 
     /** Returns when the value is stored, and tells whether the cache or the shard took it. The entry is permanent. */
@@ -244,7 +246,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     private CompletableFuture<Reading<V>> startGet(K key) {
         DirectRead read = rows().read(objects.key(key));
         Reading<V> copy = nearCopy(read);
-        return copy == null ? started(read, Duration.ZERO) : CompletableFuture.completedFuture(copy);
+        return copy == null ? gets.start(read) : CompletableFuture.completedFuture(copy);
     }
 
     /** Returns null unless the Near Cache has the key and may answer for it. */

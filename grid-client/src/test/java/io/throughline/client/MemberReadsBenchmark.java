@@ -9,12 +9,16 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.SideBySide;
 import io.throughline.mapstore.hazelcast.SideBySide.Side;
 import io.throughline.mapstore.hazelcast.SideBySide.Workload;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -48,12 +52,7 @@ class MemberReadsBenchmark {
             ResilientMap<String> resilient = grid.map("kv");
             String workloads = System.getProperty("workloads", "hits,misses");
             if (workloads.contains("hits")) {
-                IntStream.range(0, IN_MEMORY)
-                        .mapToObj(number -> side.map("kv")
-                                .setAsync("key-" + number, VALUE, 1, TimeUnit.HOURS)
-                                .toCompletableFuture())
-                        .toList()
-                        .forEach(CompletableFuture::join);
+                keepInMemory(side);
                 SideBySide.compare(
                         "speed-up member-reads hits",
                         () -> takeTurn(side, resilient::getAll, IN_MEMORY),
@@ -67,6 +66,43 @@ class MemberReadsBenchmark {
                         () -> takeColdTurn(side, side.map("kv")::getAll));
             }
         }
+    }
+
+    /** Compares single gets from memory instead, on members that have every speed-up. */
+    @Test
+    void gets(GridDatabase database) throws Exception {
+        try (Side side = new Side(database, UnaryOperator.identity());
+                ResilientGrid grid = ResilientGrid.open(
+                        side.client(), database.settings(database.yaml()), new SimpleMeterRegistry())) {
+            ResilientMap<String> resilient = grid.map("kv");
+            keepInMemory(side);
+            for (int callers : List.of(256, 16)) {
+                SideBySide.compare(
+                        "gets of " + callers + " callers",
+                        () -> takeTurnOfGets(side, callers, resilient::getAsync),
+                        () -> takeTurnOfGets(side, callers, side.map("kv")::getAsync));
+            }
+        }
+    }
+
+    private static SideBySide.Turn takeTurnOfGets(Side side, int callers, Function<String, CompletionStage<?>> get)
+            throws InterruptedException {
+        return side.takeTurn(
+                "kv",
+                new Workload(
+                        callers,
+                        1,
+                        map -> get.apply("key-" + ThreadLocalRandom.current().nextInt(IN_MEMORY))),
+                false);
+    }
+
+    private static void keepInMemory(Side side) {
+        IntStream.range(0, IN_MEMORY)
+                .mapToObj(number -> side.map("kv")
+                        .setAsync("key-" + number, VALUE, 1, TimeUnit.HOURS)
+                        .toCompletableFuture())
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     private static void insertRows(GridDatabase database) {

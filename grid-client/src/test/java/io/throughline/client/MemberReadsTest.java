@@ -26,12 +26,16 @@ import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.Evictions;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.access.MemberReader;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,7 +62,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The resilient map's getAll, which sends one message to each member. */
+/** The resilient map's getAll and its concurrent gets, which share messages to each member. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -181,6 +185,84 @@ class MemberReadsTest {
         assertThat(messagesOf(() ->
                         assertThat(resilient.map(map).getAll(expected.keySet())).containsExactlyEntriesOf(expected)))
                 .isLessThan(FEW_MESSAGES);
+        dropCopies(map);
+        expected.putAll(stored(map, 300, valueOf).stream()
+                .collect(Collectors.toMap(key -> key, key -> cached(valueOf.apply(key)))));
+        assertThat(getConcurrently(resilient.map(map), expected.keySet())).isEqualTo(expected);
+    }
+
+    private static <V> List<CompletableFuture<Reading<V>>> begin(ResilientMap<V> map, Collection<String> keys) {
+        return keys.stream().map(key -> map.getAsync(key).toCompletableFuture()).toList();
+    }
+
+    private static <V> Map<String, Reading<V>> getConcurrently(ResilientMap<V> map, Collection<String> keys) {
+        var gets = begin(map, keys).iterator();
+        Map<String, Reading<V>> readings = new LinkedHashMap<>();
+        keys.forEach(key -> readings.put(key, gets.next().join()));
+        return readings;
+    }
+
+    @Test
+    void concurrent_gets_share_messages() {
+        List<String> keys = newKeys(20);
+        keys.forEach(key -> grid.kv().set(key, "v", 1, TimeUnit.HOURS));
+        List<String> many =
+                Collections.nCopies(100, keys).stream().flatMap(List::stream).toList();
+
+        // How many gets meet depends on the machine, so this is tried until most have.
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> messagesOf(() ->
+                                assertThat(getConcurrently(kv, many).values()).containsOnly(cached("v")))
+                        < many.size() / 2);
+    }
+
+    @Test
+    void gets_that_wait_for_their_clients_earlier_put_hold_up_no_other_get() throws Exception {
+        String key = Partitions.newKey(client);
+        String other = Partitions.neighbourOf(client, key);
+        List.of(key, other).forEach(each -> grid.kv().set(each, "old", 1, TimeUnit.HOURS));
+        ResilientMap<String> unpaused = resilient.map("kv");
+        try (HeldRow held = HeldRow.of(database, SHARD, key)) {
+            var unused = client.getMap("kv").setAsync(key, "new");
+            var slow = begin(unpaused, Collections.nCopies(3 * SharedGets.ALONE, key));
+
+            assertThat(unpaused.get(other)).isEqualTo(cached("old"));
+            assertThat(slow).noneMatch(CompletableFuture::isDone);
+            held.letGo();
+            assertThat(slow).allSatisfy(get -> assertThat(get.join()).isEqualTo(cached("new")));
+        }
+    }
+
+    @Test
+    void a_message_for_memory_only_is_answered_without_the_keys_that_would_need_a_load() {
+        String key = Partitions.newKey(client);
+        String absent = Partitions.neighbourOf(client, key);
+        grid.kv().set(key, "v", 1, TimeUnit.HOURS);
+        MemberReader reader = Objects.requireNonNull(MemberReader.of(client, "kv", null));
+        UUID owner = ownerOf(key).getLocalEndpoint().getUuid();
+
+        assertThat(reader.readMemory(owner, List.of(key, absent), Duration.ofMinutes(1))
+                        .join())
+                .map(Objects::nonNull)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void a_get_that_went_into_a_message_passes_the_lock_of_its_own_transaction_only() throws Exception {
+        String key = Partitions.newKey(client);
+        grid.kv().set(key, "old");
+        ResilientMap<String> unpaused = resilient.map("kv");
+        TransactionContext transaction = client.newTransactionContext(
+                new TransactionOptions().setTransactionType(TransactionOptions.TransactionType.ONE_PHASE));
+        transaction.beginTransaction();
+        transaction.getMap("kv").getForUpdate(key);
+        transaction.getMap("kv").set(key, "new");
+        var ofOthers = Partitions.inBackground(() -> begin(unpaused, Collections.nCopies(SharedGets.ALONE, key)))
+                .get();
+
+        assertThat(unpaused.get(key)).isEqualTo(cached("old"));
+        transaction.commitTransaction();
+        assertThat(ofOthers).allSatisfy(get -> assertThat(get.join()).isEqualTo(cached("new")));
     }
 
     @ParameterizedTest
@@ -405,6 +487,13 @@ class MemberReadsTest {
         grid.member(0).getMap("intercepted").addInterceptor(new Brackets());
 
         assertThat(resilient.map("intercepted").getAll(keys).values()).containsOnly(cached("[v]"), cached("[null]"));
+        assertThat(getConcurrently(
+                                resilient.map("intercepted"),
+                                Collections.nCopies(5, keys).stream()
+                                        .flatMap(List::stream)
+                                        .toList())
+                        .values())
+                .containsOnly(cached("[v]"), cached("[null]"));
     }
 
     private static final class Brackets implements MapInterceptor {
@@ -474,10 +563,10 @@ class MemberReadsTest {
             return true;
         });
         var reader = Partitions.inBackground(() -> {
-            while (running.get()) {
+            for (int round = 0; running.get(); round++) {
                 int[] before =
                         IntStream.range(0, keys.size()).map(acknowledged::get).toArray();
-                kv.getAll(keys)
+                (round % 2 == 0 ? kv.getAll(keys) : getConcurrently(kv, keys))
                         .forEach((key, reading) ->
                                 assertThat(reading.value()).asInt().isGreaterThanOrEqualTo(before[keys.indexOf(key)]));
                 Thread.sleep(1);

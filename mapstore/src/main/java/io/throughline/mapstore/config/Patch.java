@@ -182,7 +182,7 @@ public enum Patch {
     MEMBER_READS(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,
-            "Reads all keys that a resilient Java map's getAll has for this member from one message.",
+            "Reads the keys of a resilient Java map's getAll, or of its concurrent gets, from one message.",
             "The resilient map sends a get for each key."),
     STORE_POOL(
             Kind.SPEED_UP,

@@ -41,7 +41,7 @@ public final class PatchAttributes {
                         status -> attributes.put(PREFIX + status.name(), status.state() + SEPARATOR + status.reason()));
         // Earlier members do not list this patch as missing, so a client needs to be told that it is there.
         if (!attributes.containsKey(PREFIX + Patch.MEMBER_READS.key())) {
-            attributes.put(ReadMessage.ATTRIBUTE, "1");
+            attributes.put(ReadMessage.ATTRIBUTE, ReadMessage.WITH_MEMORY_ONLY);
         }
         return attributes;
     }

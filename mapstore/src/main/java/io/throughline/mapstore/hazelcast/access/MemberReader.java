@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads several keys of a map from their owner with one {@link ReadMessage}. Thread-safe. */
@@ -54,10 +55,36 @@ public final class MemberReader {
 
     /** Tells whether a member knows the message, and this client has a connection of its own to it. */
     public boolean canAsk(UUID owner) {
+        return formKnownTo(owner) != null;
+    }
+
+    /** As {@link #canAsk}, for {@link #readMemory}. */
+    public boolean canAskMemory(UUID owner) {
+        String form = formKnownTo(owner);
+        return form != null && form.compareTo(ReadMessage.WITH_MEMORY_ONLY) >= 0;
+    }
+
+    private @Nullable String formKnownTo(UUID owner) {
         Member member = client.getClientClusterService().getMember(owner);
-        return member != null
-                && member.getAttribute(ReadMessage.ATTRIBUTE) != null
-                && client.getConnectionManager().getActiveConnection(owner) != null;
+        return member == null || client.getConnectionManager().getActiveConnection(owner) == null
+                ? null
+                : member.getAttribute(ReadMessage.ATTRIBUTE);
+    }
+
+    /** Returns the id by which Hazelcast knows the current thread as the holder of locks. */
+    public static long callerId() {
+        return ThreadUtil.getThreadId();
+    }
+
+    /** Sends a call for another thread, so that the call passes the locks of that thread's transaction. */
+    public static <T> T onBehalfOf(long callerId, Supplier<T> call) {
+        long own = callerId();
+        ThreadUtil.setThreadId(callerId);
+        try {
+            return call.get();
+        } finally {
+            ThreadUtil.setThreadId(own);
+        }
     }
 
     /**
@@ -67,6 +94,16 @@ public final class MemberReader {
      * @param patience after this time the member answers with the values that it has
      */
     public CompletableFuture<List<@Nullable Found>> read(UUID owner, List<?> keys, Duration patience) {
+        return read(owner, keys, patience, false);
+    }
+
+    /** As {@link #read}, but only the keys that are in memory are answered, so that none waits for another's load or write. */
+    public CompletableFuture<List<@Nullable Found>> readMemory(UUID owner, List<?> keys, Duration patience) {
+        return read(owner, keys, patience, true);
+    }
+
+    private CompletableFuture<List<@Nullable Found>> read(
+            UUID owner, List<?> keys, Duration patience, boolean memoryOnly) {
         List<Data> serialized = new ArrayList<>(keys.size());
         List<NearCopies.Reservation> copies = new ArrayList<>();
         CompletableFuture<ClientMessage> answer;
@@ -80,7 +117,7 @@ public final class MemberReader {
             }
             answer = send(
                     owner,
-                    new ReadMessage(map, serialized, ThreadUtil.getThreadId(), Math.toIntExact(patience.toMillis())));
+                    new ReadMessage(map, serialized, callerId(), Math.toIntExact(patience.toMillis()), memoryOnly));
         } catch (RuntimeException notSent) {
             answer = CompletableFuture.failedFuture(notSent);
         }

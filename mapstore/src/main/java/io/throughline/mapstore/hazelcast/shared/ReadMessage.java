@@ -13,18 +13,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A resilient client's request for several keys of one member. The answer has one frame for each key, in the same order. Clients and
- * members of different releases exchange both, so another form needs another {@link #TYPE} and {@link #ATTRIBUTE}.
+ * members of different releases exchange both, so a form may only gain fields at the end of its header, which earlier members skip.
  *
  * @param threadId the caller's, which may read the keys that its own transaction has locked
  * @param patienceMillis after this time the member answers with the values that it has
+ * @param memoryOnly whether the member leaves a key unanswered instead of loading it or waiting for its write
  */
-public record ReadMessage(String map, List<Data> keys, long threadId, int patienceMillis) {
+public record ReadMessage(String map, List<Data> keys, long threadId, int patienceMillis, boolean memoryOnly) {
 
     /** Hazelcast's protocol has no service 0x74. */
     public static final int TYPE = 0x740100;
 
     /** Only a member with this attribute knows the message. */
     public static final String ATTRIBUTE = "throughline.member-reads";
+
+    /** The attribute's value on a member that heeds {@code memoryOnly}. Release 0.3.0 has the value 1. */
+    public static final String WITH_MEMORY_ONLY = "2";
 
     /** More keys would hold up a partition thread, and their loads would not fit into one query. */
     public static final int MOST_KEYS = 128;
@@ -34,6 +38,7 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
 
     private static final int THREAD_OFFSET = ClientMessage.PARTITION_ID_FIELD_OFFSET + Integer.BYTES;
     private static final int PATIENCE_OFFSET = THREAD_OFFSET + Long.BYTES;
+    private static final int MEMORY_ONLY_OFFSET = PATIENCE_OFFSET + Integer.BYTES;
 
     public ReadMessage {
         if (keys.isEmpty() || keys.size() > MOST_KEYS) {
@@ -43,10 +48,13 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
     }
 
     public ClientMessage encode() {
-        ClientMessage message = begin(TYPE, PATIENCE_OFFSET + Integer.BYTES);
+        ClientMessage message = begin(TYPE, MEMORY_ONLY_OFFSET + Byte.BYTES);
         message.setPartitionId(-1);
         message.setOperationName("Throughline.Read");
-        header(message).putLong(THREAD_OFFSET, threadId).putInt(PATIENCE_OFFSET, patienceMillis);
+        header(message)
+                .putLong(THREAD_OFFSET, threadId)
+                .putInt(PATIENCE_OFFSET, patienceMillis)
+                .put(MEMORY_ONLY_OFFSET, (byte) (memoryOnly ? 1 : 0));
         message.add(new Frame(map.getBytes(StandardCharsets.UTF_8)));
         keys.forEach(key -> message.add(new Frame(key.toByteArray())));
         return message;
@@ -64,7 +72,8 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
                 new String(name.content, StandardCharsets.UTF_8),
                 keys,
                 header.getLong(THREAD_OFFSET),
-                header.getInt(PATIENCE_OFFSET));
+                header.getInt(PATIENCE_OFFSET),
+                header.limit() > MEMORY_ONLY_OFFSET && header.get(MEMORY_ONLY_OFFSET) != 0);
     }
 
     public static ClientMessage encodeAnswer(@Nullable Data[] values) {

@@ -141,6 +141,10 @@ public final class MemberReads implements ClientMessages.Link {
         @Override
         protected void processMessage() {
             Map<Integer, List<Wanted>> missed = readHits();
+            if (request.memoryOnly()) {
+                missed.values().forEach(its -> its.forEach(wanted -> answer.settle(wanted.index(), null)));
+                return;
+            }
             Map<ShardLanes, UnqueuedLoads> byShard = new HashMap<>();
             missed.forEach((partition, its) -> byShard.computeIfAbsent(
                             lanes.of(request.map(), partition),

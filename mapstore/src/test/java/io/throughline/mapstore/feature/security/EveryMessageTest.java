@@ -180,7 +180,7 @@ class EveryMessageTest {
                 }
             }
         }
-        requests.put("ThroughlineRead", new ReadMessage("kv", List.of(data), 1, 10_000).encode());
+        requests.put("ThroughlineRead", new ReadMessage("kv", List.of(data), 1, 10_000, false).encode());
         return requests;
     }
 
