@@ -87,6 +87,7 @@ shards:
 #   combined-writes: true
 #   combined-processors: true
 #   member-reads: true
+#   member-evictions: true
 #   store-pool: true
 #   coalesced-writes: true
 #   inline-backup-acks: true

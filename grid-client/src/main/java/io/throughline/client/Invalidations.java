@@ -1,34 +1,60 @@
 package io.throughline.client;
 
+import io.throughline.client.EvictionQueue.Eviction;
+import io.throughline.client.EvictionQueue.MapKey;
 import io.throughline.mapstore.hazelcast.access.Evictor;
+import io.throughline.mapstore.hazelcast.access.Evictor.Way;
+import io.throughline.mapstore.internal.EvictionOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the cache that a row has changed. An eviction that fails is sent again for a while; the key stays in the overlay
- * until one was answered, as what the owner had under way before may still put the older value into memory.
+ * Tells the cache that rows have changed. A key stays in the overlay until its eviction has been answered, because what the owner had under
+ * way before may still put the older value into memory.
  *
- * <p>Each write sends its own at once, as the owner runs it before it is answered: that can take until a stalled backup is
- * dropped. Without any member each waits in Hazelcast for two minutes, so their number is bounded; a key beyond that is left
- * to its time to live. Thread-safe.
+ * <p>Each member has its own queue, and one round of messages under way. The keys that come meanwhile share the next round, so a frozen
+ * member costs the others nothing, and finds little in its socket when it resumes. A periodic sweep resends what has failed, and follows
+ * partitions to their new owners. So no key has a timer or, while no member can be reached, an invocation.
+ *
+ * <p><b>Invariant.</b> A write joins only an eviction that will be sent after it. One that has been sent may have run before the write.
+ *
+ * <p>Thread-safe. Nothing is sent or completed while the lock is held.
  */
 final class Invalidations {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** The most unanswered evictions of one member. A further key is left to its time to live. */
+    static final int MOST = 10_000;
 
-    /** By then a silent owner has been dropped, and what it held has expired. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** The most calls under way to a member that takes single evictions. Each of them can wait for a stalled backup. */
+    private static final int MOST_SINGLE_CALLS = 256;
 
-    private static final int MOST = 10_000;
+    private static final Duration BETWEEN_SWEEPS = Duration.ofMillis(200);
+
+    /** After its first failure, an eviction waits only for the next sweep. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Evictor evictor;
     private final Overlay overlay;
     private final ScheduledExecutorService timer;
-    private final AtomicInteger unanswered = new AtomicInteger();
+
+    /** The keys whose owner is not known wait under null. */
+    private final Map<@Nullable UUID, EvictionQueue> queues = new HashMap<>();
+
+    private boolean sendingIsDue;
+    private boolean sweepIsDue;
 
     Invalidations(Evictor evictor, Overlay overlay, ScheduledExecutorService timer) {
         this.evictor = evictor;
@@ -36,47 +62,208 @@ final class Invalidations {
         this.timer = timer;
     }
 
-    /** From now on this client reads the key from its shard. Completes when the cache has been told, or never could be. */
+    /**
+     * From now on this client reads the key from its shard. The result completes when the cache has been told, or never could be. Callers
+     * may share it, so they must not complete or cancel it.
+     */
     CompletableFuture<Void> of(String map, Object key) {
-        if (unanswered.incrementAndGet() > MOST) {
-            unanswered.decrementAndGet();
+        int partition = dropNearCopyAndLocate(map, key);
+        CompletableFuture<Void> told = enqueue(new MapKey(map, key), partition);
+        if (told == null) {
             overlay.add(map, key);
             return CompletableFuture.completedFuture(null);
         }
-        overlay.evictionBegins(map, key);
-        CompletableFuture<Void> told = new CompletableFuture<>();
-        Stages.whenDone(told, (done, failure) -> {
-            overlay.evictionEnds(map, key);
-            unanswered.decrementAndGet();
-        });
-        tell(map, key, System.nanoTime() + PATIENCE.toNanos(), told);
+        sendIfClosed();
         return told;
     }
 
-    private void tell(String map, Object key, long deadlineNanos, CompletableFuture<Void> told) {
-        Stages.whenDone(evict(map, key), (evicted, failure) -> {
-            if (failure == null || MemberAnswer.of(failure).isDenial() || System.nanoTime() - deadlineNanos >= 0) {
-                told.complete(null);
-            } else {
-                again(map, key, deadlineNanos, told);
-            }
-        });
-    }
-
-    CompletableFuture<?> evict(String map, Object key) {
+    /** The write has been made, so its caller must not fail because Hazelcast has been shut down. */
+    private int dropNearCopyAndLocate(String map, Object key) {
         try {
-            return evictor.evict(map, key);
-        } catch (RuntimeException notSent) {
-            return CompletableFuture.failedFuture(notSent);
+            evictor.dropNearCopy(map, key);
+            return evictor.partitionOf(key);
+        } catch (RuntimeException shutDown) {
+            return -1;
         }
     }
 
-    private void again(String map, Object key, long deadlineNanos, CompletableFuture<Void> told) {
+    /** Returns null if the eviction will not be sent. */
+    private synchronized @Nullable CompletableFuture<Void> enqueue(MapKey key, int partition) {
+        long now = System.nanoTime();
+        UUID owner = evictor.ownerOf(partition);
+        EvictionQueue queue = queueOf(owner);
+        Eviction earlier = queue.waitingFor(key);
+        if (earlier != null && earlier.canServeWriteOf(now)) {
+            return earlier.told;
+        }
+        if (earlier == null && queue.size() >= MOST) {
+            return null;
+        }
+        Eviction eviction = new Eviction(key, partition, now);
+        overlay.evictionBegins(key.map(), key.key());
+        Stages.whenDone(eviction.told, (done, never) -> overlay.evictionEnds(key.map(), key.key()));
+        queue.add(eviction);
+        sweepSoon();
+        // Another thread sends, so that the other keys of the caller's batch can join the message.
+        if (!sendingIsDue && roomOf(queue, evictor.wayTo(owner)) > 0) {
+            sendingIsDue = later(Duration.ZERO, this::sendWaiting);
+        }
+        return eviction.told;
+    }
+
+    /** Evicts one key at once, for a call that must not ask the cache before that. It is not sent again. */
+    CompletableFuture<?> evict(String map, Object key) {
+        return call(() -> evictor.evict(map, key));
+    }
+
+    private EvictionQueue queueOf(@Nullable UUID owner) {
+        return queues.computeIfAbsent(owner, first -> new EvictionQueue());
+    }
+
+    /** Returns how many evictions the member may be sent now. */
+    private static int roomOf(EvictionQueue queue, Way way) {
+        return switch (way) {
+            case TOGETHER -> queue.messages == 0 ? Evictor.MOST_KEYS : 0;
+            case SINGLY -> MOST_SINGLE_CALLS - queue.singleCalls;
+            case NONE -> 0;
+        };
+    }
+
+    private void sendWaiting() {
+        List<Runnable> calls = new ArrayList<>();
+        synchronized (this) {
+            sendingIsDue = false;
+            queues.forEach((owner, queue) -> calls.addAll(takeCalls(owner, queue)));
+        }
+        calls.forEach(Runnable::run);
+    }
+
+    private List<Runnable> takeCalls(@Nullable UUID owner, EvictionQueue queue) {
+        Way way = evictor.wayTo(owner);
+        List<Eviction> taken = queue.take(roomOf(queue, way));
+        List<Runnable> calls = new ArrayList<>();
+        if (owner != null && way == Way.TOGETHER) {
+            taken.stream()
+                    .collect(Collectors.groupingBy(eviction -> eviction.key.map()))
+                    .forEach((map, ofMap) -> calls.add(() -> sendTogether(owner, map, queue, ofMap)));
+            queue.messages += calls.size();
+        } else {
+            taken.forEach(eviction -> calls.add(() -> sendAlone(queue, eviction)));
+            queue.singleCalls += calls.size();
+        }
+        return calls;
+    }
+
+    private void sendTogether(UUID owner, String map, EvictionQueue queue, List<Eviction> evictions) {
+        List<Object> keys =
+                evictions.stream().map(eviction -> eviction.key.key()).toList();
+        Stages.whenDone(
+                call(() -> evictor.evictAll(owner, map, keys)),
+                (outcomes, failure) -> answered(
+                        queue,
+                        Way.TOGETHER,
+                        evictions,
+                        failure == null ? outcomes : Collections.nCopies(keys.size(), outcomeOf(failure))));
+    }
+
+    private void sendAlone(EvictionQueue queue, Eviction eviction) {
+        Stages.whenDone(
+                evict(eviction.key.map(), eviction.key.key()),
+                (evicted, failure) -> answered(queue, Way.SINGLY, List.of(eviction), List.of(outcomeOf(failure))));
+    }
+
+    /** A denial would be repeated, so it ends the eviction. */
+    private static EvictionOutcome outcomeOf(@Nullable Throwable failure) {
+        return failure == null || MemberAnswer.of(failure).isDenial() ? EvictionOutcome.DONE : EvictionOutcome.FAILED;
+    }
+
+    private void answered(EvictionQueue queue, Way way, List<Eviction> evictions, List<EvictionOutcome> outcomes) {
+        List<Eviction> done = new ArrayList<>();
+        synchronized (this) {
+            long now = System.nanoTime();
+            if (way == Way.TOGETHER) {
+                queue.messages--;
+            } else {
+                queue.singleCalls--;
+            }
+            for (int index = 0; index < evictions.size(); index++) {
+                Eviction eviction = evictions.get(index);
+                // A former owner's answer does not count, because the new owner may have a copy.
+                if (queue.answered(eviction)) {
+                    switch (outcomes.get(index)) {
+                        case DONE -> done.add(eviction);
+                        case WAITING -> queue.add(eviction);
+                        case FAILED -> queue.pause(eviction, eviction.hasFailed ? now + PAUSE_NANOS : now);
+                    }
+                }
+            }
+            if (!sendingIsDue && queue.hasWaiting()) {
+                sendingIsDue = later(Duration.ZERO, this::sendWaiting);
+            }
+        }
+        end(done);
+        if (way == Way.TOGETHER) {
+            sendIfClosed();
+        }
+    }
+
+    /** The direct writes that end while this client is being closed are evicted too, but there is no timer for them any more. */
+    private void sendIfClosed() {
+        if (timer.isShutdown()) {
+            sendWaiting();
+        }
+    }
+
+    private void sweepSoon() {
+        sweepIsDue = sweepIsDue || later(BETWEEN_SWEEPS, this::sweep);
+    }
+
+    /** Also moves evictions that have been sent, because a call to a frozen member hangs long after the others have replaced it. */
+    private void sweep() {
+        List<Eviction> givenUp = new ArrayList<>();
+        synchronized (this) {
+            long now = System.nanoTime();
+            queues.values().removeIf(EvictionQueue::isIdle);
+            sweepIsDue = !queues.isEmpty() && later(BETWEEN_SWEEPS, this::sweep);
+            List<Eviction> removed = new ArrayList<>();
+            queues.forEach((owner, queue) -> removed.addAll(
+                    queue.remove(eviction -> eviction.isOver(now) || !Objects.equals(owner, ownerOf(eviction)), now)));
+            for (Eviction eviction : removed) {
+                EvictionQueue queue = queueOf(ownerOf(eviction));
+                if (eviction.isOver(now) || queue.size() >= MOST) {
+                    givenUp.add(eviction);
+                } else {
+                    queue.add(eviction);
+                }
+            }
+        }
+        end(givenUp);
+        sendWaiting();
+    }
+
+    private @Nullable UUID ownerOf(Eviction eviction) {
+        return evictor.ownerOf(eviction.partition);
+    }
+
+    private static void end(List<Eviction> evictions) {
+        evictions.forEach(eviction -> eviction.told.complete(null));
+    }
+
+    /** Returns false if this client has been closed. */
+    private boolean later(Duration delay, Runnable task) {
         try {
-            var unused =
-                    timer.schedule(() -> tell(map, key, deadlineNanos, told), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
         } catch (RejectedExecutionException closed) {
-            told.complete(null);
+            return false;
+        }
+    }
+
+    private static <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> send) {
+        try {
+            return send.get();
+        } catch (RuntimeException notSent) {
+            return CompletableFuture.failedFuture(notSent);
         }
     }
 }

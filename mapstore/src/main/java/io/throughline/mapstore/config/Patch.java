@@ -184,6 +184,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Reads the keys of a resilient Java map's getAll, or of its concurrent gets, from one message.",
             "The resilient map sends a get for each key."),
+    MEMBER_EVICTIONS(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Drops all keys that a resilient client's direct writes have outdated on this member with one message.",
+            "The resilient map sends an eviction for each key."),
     STORE_POOL(
             Kind.SPEED_UP,
             LackedBy.NONE,

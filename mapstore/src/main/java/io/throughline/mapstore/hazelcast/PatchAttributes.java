@@ -5,6 +5,7 @@ import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.PatchStatus.Kind;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
 import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.ArrayList;
@@ -39,9 +40,12 @@ public final class PatchAttributes {
                 .filter(status -> status.state() != State.ACTIVE)
                 .forEach(
                         status -> attributes.put(PREFIX + status.name(), status.state() + SEPARATOR + status.reason()));
-        // Earlier members do not list this patch as missing, so a client needs to be told that it is there.
+        // Earlier members do not list these patches as missing, so a client needs to be told that they are there.
         if (!attributes.containsKey(PREFIX + Patch.MEMBER_READS.key())) {
             attributes.put(ReadMessage.ATTRIBUTE, ReadMessage.WITH_MEMORY_ONLY);
+        }
+        if (!attributes.containsKey(PREFIX + Patch.MEMBER_EVICTIONS.key())) {
+            attributes.put(EvictionMessage.ATTRIBUTE, "1");
         }
         return attributes;
     }

@@ -28,6 +28,7 @@ import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.GatheredHits;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
+import io.throughline.mapstore.hazelcast.speedup.MemberEvictions;
 import io.throughline.mapstore.hazelcast.speedup.MemberReads;
 import io.throughline.mapstore.hazelcast.speedup.MemoryHits;
 import io.throughline.mapstore.writer.GridMembers;
@@ -221,6 +222,8 @@ public final class Patches implements AutoCloseable {
         gatherHits(memory, counts);
         install(Patch.MEMBER_READS, hooks -> MemberReads.putInto(hooks.messages(), engine, memory, counts, mapLanes));
         states.missingWithout(Patch.MEMBER_READS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
+        install(Patch.MEMBER_EVICTIONS, hooks -> MemberEvictions.putInto(hooks.messages(), engine, memory));
+        states.missingWithout(Patch.MEMBER_EVICTIONS, Patch.BACKUP_VALUES);
         EarlyLoads earlyLoads = new EarlyLoads(engine.getExecutionService().getExecutor(StorePool.NAME));
         states.install(
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),

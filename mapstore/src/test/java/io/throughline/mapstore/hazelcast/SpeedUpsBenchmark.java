@@ -142,6 +142,8 @@ class SpeedUpsBenchmark {
                         new Row("lone-get", new Workload(1, 1, map -> map.getAsync(key(HOT_KEYS))), HOT_KEYS));
             // MemberReadsBenchmark in grid-client has the resilient map.
             case "member-reads" -> List.of();
+            // The resilient map's deletes in ./grid bench measure this one.
+            case "member-evictions" -> List.of();
             default -> throw new IllegalArgumentException("there is no workload for " + speedUp);
         };
     }

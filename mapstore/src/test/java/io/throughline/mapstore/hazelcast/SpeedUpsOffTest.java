@@ -23,6 +23,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.access.MemberReader;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
@@ -179,6 +180,7 @@ class SpeedUpsOffTest {
             case COMBINED_WRITES -> combines(grid, () -> kv.setAsync(hot, "v"));
             case COMBINED_PROCESSORS -> combines(grid, () -> kv.submitToKey(hot, entry -> entry.setValue("v")));
             case MEMBER_READS -> answersReadMessages(grid);
+            case MEMBER_EVICTIONS -> answersEvictionMessages(grid);
             case STORE_POOL ->
                 !(PrivateFields.get(
                                 StackingExecutor.class,
@@ -237,6 +239,21 @@ class SpeedUpsOffTest {
             boolean answers =
                     reader.read(owner, keys, Duration.ofMinutes(1)).join().get(0) != null;
             assertThat(reader.canAsk(owner)).isEqualTo(answers);
+            return answers;
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    private static boolean answersEvictionMessages(EmbeddedGrid grid) {
+        HazelcastInstance client = grid.newClient();
+        try {
+            Evictor evictor = Evictor.of(client);
+            UUID owner = grid.member(0).getCluster().getLocalMember().getUuid();
+            boolean answers = evictor.evictAll(owner, "kv", List.of(grid.keyOn(grid.member(0), SHARD)))
+                    .handle((outcomes, failure) -> failure == null)
+                    .join();
+            assertThat(evictor.wayTo(owner)).isEqualTo(answers ? Evictor.Way.TOGETHER : Evictor.Way.SINGLY);
             return answers;
         } finally {
             client.shutdown();

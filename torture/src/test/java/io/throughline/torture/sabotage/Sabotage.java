@@ -87,9 +87,11 @@ enum Sabotage {
     /** An expired row counts as an entry until it is purged. */
     ROW_EXPIRY(Run.of("none").with(3, "java", "timed"), Map.of("expires_at > now())]]", "expires_at IS NOT NULL)]]")),
 
-    /** A resilient client's eviction counts as an application's, and deletes the row of a plain map. */
+    /** A resilient client's single eviction counts as an application's, and deletes the row of a plain map. */
     EVICTION_MARK(
             Run.of("none").with(3, "resilient", "plain-direct"),
+            List.of(),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/access/ClientEvictor", "takesMessages"),
             new EmptyMethod("io/throughline/mapstore/hazelcast/access/CopyEviction", "isMarked")),
     /** Combined writes store the first value of a key instead of the last. */
     FIRST_VALUE(

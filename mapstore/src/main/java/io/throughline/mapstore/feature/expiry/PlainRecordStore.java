@@ -198,4 +198,10 @@ final class PlainRecordStore extends ExpiringRecordStore {
             }
         }
     }
+
+    @Override
+    protected void absentKeyEvicted(Data key) {
+        super.absentKeyEvicted(key);
+        rowsChanged(List.of(key));
+    }
 }

@@ -27,6 +27,7 @@ import com.hazelcast.client.impl.protocol.codec.TransactionalMapPutCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionCommitCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionPrepareCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionRollbackCodec;
+import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
 import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 
 /** What a client's request means for the heap. */
@@ -66,6 +67,7 @@ enum RequestKind {
             case MapUnlockCodec.REQUEST_MESSAGE_TYPE,
                     MapForceUnlockCodec.REQUEST_MESSAGE_TYPE,
                     MapEvictCodec.REQUEST_MESSAGE_TYPE,
+                    EvictionMessage.TYPE,
                     MapEvictAllCodec.REQUEST_MESSAGE_TYPE -> OTHER;
             case TransactionCommitCodec.REQUEST_MESSAGE_TYPE,
                     TransactionRollbackCodec.REQUEST_MESSAGE_TYPE,

@@ -12,6 +12,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.feature.security.MessageRules.Rule;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
+import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -97,8 +98,8 @@ final class RequestCheck {
     /** Whoever may write or delete rows may drop their copies, as a resilient client does after a fallback. */
     private static @Nullable String onEviction(User user, Rule rule, String map, ClientMessage request) {
         GridMapConfig table = user.declarationOf(map);
-        boolean onlyCopy =
-                request.getMessageType() == MapEvictCodec.REQUEST_MESSAGE_TYPE && CopyEviction.isMarked(request);
+        boolean onlyCopy = request.getMessageType() == EvictionMessage.TYPE
+                || (request.getMessageType() == MapEvictCodec.REQUEST_MESSAGE_TYPE && CopyEviction.isMarked(request));
         if (table == null || (table.isPlain() && !onlyCopy)) {
             return onMap(user, rule, map);
         }

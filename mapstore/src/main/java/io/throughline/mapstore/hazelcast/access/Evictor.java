@@ -1,59 +1,60 @@
 package io.throughline.mapstore.hazelcast.access;
 
-import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
-import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
-import com.hazelcast.internal.nearcache.NearCache;
-import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.EvictOperation;
-import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
+import io.throughline.mapstore.internal.EvictionOutcome;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Drops a key's copy from memory, and leaves its row. {@code IMap.evict} would delete the row of a plain map, and would take a thread
- * for each key of a stalled member. Thread-safe.
+ * Drops the copies of keys from memory, and leaves their rows. {@code IMap.evict} would delete the row of a plain map, and would take a
+ * thread for each key of a stalled member. Thread-safe.
  */
 public interface Evictor {
 
+    int MOST_KEYS = EvictionMessage.MOST_KEYS;
+
+    /** How a member can be told of evictions at the moment. */
+    enum Way {
+        /** With {@link #evictAll}. */
+        TOGETHER,
+        /** With {@link #evict}. */
+        SINGLY,
+        /** No member can be reached. */
+        NONE
+    }
+
+    /** Sends one eviction, which follows the key's partition and waits for as long as Hazelcast's calls do. */
     CompletableFuture<?> evict(String map, Object key);
+
+    /** Sends one message with up to {@link #MOST_KEYS} keys to their owner, and returns the outcome for each. It is not tried again. */
+    CompletableFuture<List<EvictionOutcome>> evictAll(UUID owner, String map, List<?> keys);
+
+    /** Drops the key from a client's own Near Cache, which the application's {@code IMap} reads from. {@link #evict} does that too. */
+    void dropNearCopy(String map, Object key);
+
+    /** Returns -1 while a client has never reached a member, because it learns the number of partitions from there. */
+    int partitionOf(Object key);
+
+    /** Returns null while no owner is known. */
+    @Nullable
+    UUID ownerOf(int partition);
+
+    /** @param owner null for the keys whose owner is not known */
+    Way wayTo(@Nullable UUID owner);
 
     static Evictor of(HazelcastInstance hazelcast) {
         if (hazelcast instanceof HazelcastClientProxy client) {
-            return (map, key) -> throughClient(client.client, map, key);
+            return new ClientEvictor(client.client);
         }
         if (hazelcast instanceof HazelcastInstanceProxy member) {
-            return (map, key) -> throughMember(member.getOriginal().node.getNodeEngine(), map, key);
+            return new EmbeddedEvictor(member.getOriginal().node.getNodeEngine());
         }
         throw new IllegalArgumentException(
                 hazelcast.getClass().getName() + " is neither a Hazelcast client nor a member");
-    }
-
-    private static CompletableFuture<?> throughClient(HazelcastClientInstanceImpl client, String map, Object key) {
-        Data data = client.getSerializationService().toData(key);
-        int partition = client.getClientPartitionService().getPartitionId(data);
-        // Like IMap.evict, this drops the key from the Near Cache too, which the application's own IMap reads from.
-        NearCache<Object, Object> nearCache = client.getProxyManager()
-                .getContext()
-                .getNearCacheManager(MapService.SERVICE_NAME)
-                .getNearCache(map);
-        if (nearCache != null) {
-            nearCache.invalidate(
-                    nearCache.isSerializeKeys()
-                            ? data
-                            : client.getSerializationService().toObject(key));
-        }
-        return new ClientInvocation(client, CopyEviction.request(map, data), map, partition).invoke();
-    }
-
-    private static CompletableFuture<?> throughMember(NodeEngineImpl engine, String map, Object key) {
-        Data data = engine.getSerializationService().toData(key);
-        int partition = engine.getPartitionService().getPartitionId(data);
-        return engine.getOperationService()
-                .createInvocationBuilder(MapService.SERVICE_NAME, new EvictOperation(map, data, false), partition)
-                .invoke()
-                .toCompletableFuture();
     }
 }

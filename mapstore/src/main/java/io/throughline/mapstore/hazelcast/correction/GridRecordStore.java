@@ -96,6 +96,9 @@ public class GridRecordStore extends DefaultRecordStore {
     /** While the rows of a bulk load enter memory, their time to live begins no later than this. */
     private long latestBeginning = Long.MAX_VALUE;
 
+    /** When the last of the entries ends that were given a longer time to live than the map's. */
+    private long latestOwnEnd;
+
     public GridRecordStore(MapPartition place) {
         super(
                 place.map(),
@@ -554,8 +557,10 @@ public class GridRecordStore extends DefaultRecordStore {
             boolean backup) {
         noteExpiry(ttl, maxIdle, backup);
         long begins = Math.min(now, latestBeginning);
-        return super.putMemory(
+        Record put = super.putMemory(
                 record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), begins, type, backup);
+        noteEnd(key, ttl);
+        return put;
     }
 
     @Override
@@ -571,7 +576,7 @@ public class GridRecordStore extends DefaultRecordStore {
             long now,
             boolean backup) {
         noteExpiry(ttl, maxIdle, backup);
-        return super.updateMemory(
+        Object updated = super.updateMemory(
                 record,
                 key,
                 oldValue,
@@ -582,6 +587,8 @@ public class GridRecordStore extends DefaultRecordStore {
                 orUnset(expiryTime, ttl),
                 now,
                 backup);
+        noteEnd(key, ttl);
+        return updated;
     }
 
     /** Of a partition that comes from another member, which may be an older one. */
@@ -592,7 +599,41 @@ public class GridRecordStore extends DefaultRecordStore {
         if (isEndless(expiry.getTtl())) {
             getExpirySystem().add(key, now, now);
         }
+        noteEnd(key, expiry.getTtl());
         return record;
+    }
+
+    private void noteEnd(Data key, long ttl) {
+        if (ttl > ttlOfMap()) {
+            latestOwnEnd =
+                    Math.max(latestOwnEnd, expirySystem.getExpiryMetadata(key).getExpirationTime());
+        }
+    }
+
+    private long ttlOfMap() {
+        return TimeUnit.SECONDS.toMillis(mapContainer.getMapConfig().getTimeToLiveSeconds());
+    }
+
+    /**
+     * Evicts a key without an operation if there is nothing to drop, and otherwise returns false. The member must own the partition and
+     * be able to serve it.
+     *
+     * <p>The queue must be empty and the key unlocked, because a load, a store or the lock's holder may have met the row before its change.
+     * A load outside the queue sees the new stamp. The backups are not told: a copy that only they have ends within the map's time to live,
+     * as the writer's overlay does. That does not hold for an entry with a longer one, so its partition's evictions all take an operation.
+     */
+    public boolean evictIfAbsent(Data key) {
+        if (!queue().isEmpty() || storage.containsKey(key) || isLocked(key) || latestOwnEnd > getNow() + ttlOfMap()) {
+            return false;
+        }
+        advanceChangeStamp();
+        absentKeyEvicted(key);
+        return true;
+    }
+
+    /** Tells those who may remember that the key is absent, as an operation would. */
+    protected void absentKeyEvicted(Data key) {
+        invalidateNearCaches(key);
     }
 
     /**

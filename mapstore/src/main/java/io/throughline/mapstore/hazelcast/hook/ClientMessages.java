@@ -29,6 +29,8 @@ public final class ClientMessages {
         HEAP_GATE,
         /** Serves the read messages of resilient clients. */
         MEMBER_READS,
+        /** Serves the eviction messages of resilient clients. */
+        MEMBER_EVICTIONS,
         /** Finishes the XA branches of other connections. */
         XA_BRANCHES,
         /** Keeps the evictions of resilient clients and tools from deleting rows. */

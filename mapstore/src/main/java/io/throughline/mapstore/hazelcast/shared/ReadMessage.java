@@ -6,7 +6,6 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.impl.HeapData;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
     /** The value of a key that has no entry. A key that the member has left unanswered has null instead. */
     public static final Data ABSENT = new HeapData(new byte[0]);
 
-    private static final int THREAD_OFFSET = ClientMessage.PARTITION_ID_FIELD_OFFSET + Integer.BYTES;
+    private static final int THREAD_OFFSET = OwnMessages.REQUEST_HEADER;
     private static final int PATIENCE_OFFSET = THREAD_OFFSET + Long.BYTES;
     private static final int MEMORY_ONLY_OFFSET = PATIENCE_OFFSET + Integer.BYTES;
 
@@ -48,36 +47,28 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
     }
 
     public ClientMessage encode() {
-        ClientMessage message = begin(TYPE, MEMORY_ONLY_OFFSET + Byte.BYTES);
-        message.setPartitionId(-1);
-        message.setOperationName("Throughline.Read");
+        ClientMessage message =
+                OwnMessages.request(TYPE, "Throughline.Read", MEMORY_ONLY_OFFSET + Byte.BYTES, map, keys);
         header(message)
                 .putLong(THREAD_OFFSET, threadId)
                 .putInt(PATIENCE_OFFSET, patienceMillis)
                 .put(MEMORY_ONLY_OFFSET, (byte) (memoryOnly ? 1 : 0));
-        message.add(new Frame(map.getBytes(StandardCharsets.UTF_8)));
-        keys.forEach(key -> message.add(new Frame(key.toByteArray())));
         return message;
     }
 
     /** @throws RuntimeException if the message is malformed */
     public static ReadMessage decode(ClientMessage message) {
-        Frame name = message.getStartFrame().next;
-        List<Data> keys = new ArrayList<>();
-        for (Frame key = name.next; key != null; key = key.next) {
-            keys.add(new HeapData(key.content));
-        }
         ByteBuffer header = header(message);
         return new ReadMessage(
-                new String(name.content, StandardCharsets.UTF_8),
-                keys,
+                OwnMessages.mapOf(message),
+                OwnMessages.keysOf(message),
                 header.getLong(THREAD_OFFSET),
                 header.getInt(PATIENCE_OFFSET),
                 header.limit() > MEMORY_ONLY_OFFSET && header.get(MEMORY_ONLY_OFFSET) != 0);
     }
 
     public static ClientMessage encodeAnswer(@Nullable Data[] values) {
-        ClientMessage answer = begin(TYPE + 1, ClientMessage.RESPONSE_BACKUP_ACKS_FIELD_OFFSET + Byte.BYTES);
+        ClientMessage answer = OwnMessages.answerTo(TYPE);
         for (Data value : values) {
             answer.add(value == null ? ClientMessage.NULL_FRAME.copy() : new Frame(value.toByteArray()));
         }
@@ -90,12 +81,6 @@ public record ReadMessage(String map, List<Data> keys, long threadId, int patien
             values.add(value.isNullFrame() ? null : new HeapData(value.content));
         }
         return values;
-    }
-
-    private static ClientMessage begin(int type, int headerBytes) {
-        return ClientMessage.createForEncode()
-                .add(new Frame(new byte[headerBytes], ClientMessage.UNFRAGMENTED_MESSAGE))
-                .setMessageType(type);
     }
 
     private static ByteBuffer header(ClientMessage message) {

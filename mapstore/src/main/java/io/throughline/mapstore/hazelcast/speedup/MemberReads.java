@@ -48,9 +48,6 @@ public final class MemberReads implements ClientMessages.Link {
     /** No invocation has this id. An operation without one would be taken for a part of a call on many partitions. */
     private static final long NO_INVOCATION = Long.MAX_VALUE;
 
-    /** @param index the key's place in its message */
-    private record Wanted(int index, Data key, int partition) {}
-
     private final NodeEngineImpl engine;
     private final MemoryHits memory;
     private final GetCounts counts;
@@ -80,7 +77,7 @@ public final class MemberReads implements ClientMessages.Link {
             return next.create(message, connection);
         }
         ReadMessage request = ReadMessage.decode(message);
-        Collection<List<Wanted>> byThread = byThread(request.keys());
+        Collection<List<MessageKey>> byThread = MessageKey.byThread(engine, request.keys());
         ReadAnswers.Answer answer = answers.begin(request, message.getCorrelationId(), connection);
         List<Task> tasks = new ArrayList<>();
         byThread.forEach(keys -> tasks.add(new Task(message, connection, request, keys, answer)));
@@ -88,30 +85,18 @@ public final class MemberReads implements ClientMessages.Link {
         return tasks.get(0);
     }
 
-    private Collection<List<Wanted>> byThread(List<Data> keys) {
-        int threads = engine.getOperationService().getPartitionThreadCount();
-        Map<Integer, List<Wanted>> byThread = new HashMap<>();
-        for (int index = 0; index < keys.size(); index++) {
-            int partition = engine.getPartitionService().getPartitionId(keys.get(index));
-            // Partitions are dealt out to the threads in turn (OperationExecutorImpl).
-            byThread.computeIfAbsent(partition % threads, thread -> new ArrayList<>())
-                    .add(new Wanted(index, keys.get(index), partition));
-        }
-        return byThread.values();
-    }
-
     /** One partition thread's part of a message. Hazelcast checks its login as that of a getAll. */
     private final class Task extends MapGetAllMessageTask {
 
         private final ReadMessage request;
-        private final List<Wanted> keys;
+        private final List<MessageKey> keys;
         private final ReadAnswers.Answer answer;
 
         Task(
                 ClientMessage message,
                 Connection connection,
                 ReadMessage request,
-                List<Wanted> keys,
+                List<MessageKey> keys,
                 ReadAnswers.Answer answer) {
             super(message, engine.getNode(), connection);
             this.request = request;
@@ -140,7 +125,7 @@ public final class MemberReads implements ClientMessages.Link {
 
         @Override
         protected void processMessage() {
-            Map<Integer, List<Wanted>> missed = readHits();
+            Map<Integer, List<MessageKey>> missed = readHits();
             if (request.memoryOnly()) {
                 missed.values().forEach(its -> its.forEach(wanted -> answer.settle(wanted.index(), null)));
                 return;
@@ -158,11 +143,11 @@ public final class MemberReads implements ClientMessages.Link {
         }
 
         /** Returns the other keys by their partition. */
-        private Map<Integer, List<Wanted>> readHits() {
-            Map<Integer, List<Wanted>> missed = new HashMap<>();
+        private Map<Integer, List<MessageKey>> readHits() {
+            Map<Integer, List<MessageKey>> missed = new HashMap<>();
             GridRecordStore lastHit = null;
             int hits = 0;
-            for (Wanted wanted : keys) {
+            for (MessageKey wanted : keys) {
                 GridRecordStore records = memory.readable(request.map(), wanted.partition());
                 Data value = records == null ? null : memory.read(records, wanted.key());
                 if (value == null) {
@@ -188,10 +173,10 @@ public final class MemberReads implements ClientMessages.Link {
         private final String map;
         private final UUID caller;
         private final long threadId;
-        private final List<Wanted> wanted;
+        private final List<MessageKey> wanted;
         private final List<Data> keys;
 
-        Misses(ReadMessage request, UUID caller, ReadAnswers.Answer answer, List<Wanted> wanted) {
+        Misses(ReadMessage request, UUID caller, ReadAnswers.Answer answer, List<MessageKey> wanted) {
             this.answer = answer;
             this.map = request.map();
             this.caller = caller;

@@ -13,6 +13,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
 import io.throughline.mapstore.hazelcast.shared.ReadMessage;
 import java.io.IOException;
 import java.io.Serializable;
@@ -64,7 +65,7 @@ class EveryMessageTest {
     private static final String FOR_WRITERS = """
             MapPut MapSet MapPutAll MapTryPut MapPutIfAbsent MapPutTransient MapReplace MapReplaceIfSame MapSetTtl MapPutWithMaxIdle
             MapSetWithMaxIdle MapPutIfAbsentWithMaxIdle MapPutTransientWithMaxIdle MapLock MapTryLock MapUnlock MapForceUnlock
-            MapFlush MapEvict MapEvictAll MapLoadAll MapLoadGivenKeys TransactionalMapGetForUpdate TransactionalMapPut TransactionalMapSet
+            MapFlush MapEvict ThroughlineEvict MapEvictAll MapLoadAll MapLoadGivenKeys TransactionalMapGetForUpdate TransactionalMapPut TransactionalMapSet
             TransactionalMapPutIfAbsent TransactionalMapReplace TransactionalMapReplaceIfSame
             """;
 
@@ -181,6 +182,7 @@ class EveryMessageTest {
             }
         }
         requests.put("ThroughlineRead", new ReadMessage("kv", List.of(data), 1, 10_000, false).encode());
+        requests.put("ThroughlineEvict", new EvictionMessage("kv", List.of(data)).encode());
         return requests;
     }
 

@@ -1,0 +1,54 @@
+package io.throughline.mapstore.hazelcast.access;
+
+import com.hazelcast.internal.partition.PartitionReplica;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.EvictOperation;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.internal.EvictionOutcome;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Evicts through a member in the application's JVM. Members send each other single evictions. Thread-safe. */
+record EmbeddedEvictor(NodeEngineImpl engine) implements Evictor {
+
+    @Override
+    public CompletableFuture<?> evict(String map, Object key) {
+        Data data = engine.getSerializationService().toData(key);
+        return engine.getOperationService()
+                .createInvocationBuilder(
+                        MapService.SERVICE_NAME, new EvictOperation(map, data, false), partitionOf(data))
+                .invoke()
+                .toCompletableFuture();
+    }
+
+    @Override
+    public CompletableFuture<List<EvictionOutcome>> evictAll(UUID owner, String map, List<?> keys) {
+        throw new UnsupportedOperationException("only clients send eviction messages");
+    }
+
+    /** The owner tells a member's Near Cache when it evicts. */
+    @Override
+    public void dropNearCopy(String map, Object key) {}
+
+    @Override
+    public int partitionOf(Object key) {
+        Data data = engine.getSerializationService().toData(key);
+        return engine.getPartitionService().getPartitionId(data);
+    }
+
+    @Override
+    public @Nullable UUID ownerOf(int partition) {
+        PartitionReplica owner = partition < 0
+                ? null
+                : engine.getPartitionService().getPartition(partition, false).getOwnerReplicaOrNull();
+        return owner == null ? null : owner.uuid();
+    }
+
+    @Override
+    public Way wayTo(@Nullable UUID owner) {
+        return engine.isRunning() ? Way.SINGLY : Way.NONE;
+    }
+}

@@ -1,0 +1,193 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.MessageTaskFactory;
+import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
+import com.hazelcast.client.impl.protocol.task.MessageTask;
+import com.hazelcast.client.impl.protocol.task.map.MapEvictMessageTask;
+import com.hazelcast.internal.nio.Connection;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.EvictOperation;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
+import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.internal.EvictionOutcome;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@link EvictionMessage}s. Each partition thread gets one task. A key that memory does not hold usually needs no operation
+ * ({@link GridRecordStore#evictIfAbsent}). Any other key gets Hazelcast's own eviction, which takes its turn and tells the backups.
+ *
+ * <p><b>Invariants.</b> (1) The thread that reads the connection queues the tasks, so they overtake no earlier write of that client.
+ * (2) A key is reported as done only after an eviction that ran after its message arrived. So a message may join an eviction that has not
+ * run yet, and a stuck partition collects at most one for each key, however often clients ask.
+ *
+ * <p>Thread-safe.
+ */
+public final class MemberEvictions implements ClientMessages.Link {
+
+    private record MapKey(String map, Data key) {}
+
+    /** A key's place in an answer. */
+    private record Waiter(EvictionAnswer answer, int index) {}
+
+    private final NodeEngineImpl engine;
+    private final MemoryHits memory;
+    private final Map<MapKey, Eviction> notRunYet = new ConcurrentHashMap<>();
+
+    private MemberEvictions(NodeEngineImpl engine, MemoryHits memory) {
+        this.engine = engine;
+        this.memory = memory;
+    }
+
+    public static void putInto(ClientMessages messages, NodeEngineImpl engine, MemoryHits memory)
+            throws ReflectiveOperationException {
+        PartitionRunners.link();
+        messages.add(ClientMessages.Stage.MEMBER_EVICTIONS, new MemberEvictions(engine, memory));
+    }
+
+    /** A malformed message throws, and Hazelcast then closes its connection. */
+    @Override
+    public MessageTask taskFor(ClientMessage message, Connection connection, MessageTaskFactory next) {
+        if (message.getMessageType() != EvictionMessage.TYPE) {
+            return next.create(message, connection);
+        }
+        EvictionMessage request = EvictionMessage.decode(message);
+        Collection<List<MessageKey>> byThread = MessageKey.byThread(engine, request.keys());
+        EvictionAnswer answer = new EvictionAnswer(
+                engine.getExecutionService(),
+                connection,
+                message.getCorrelationId(),
+                request.keys().size(),
+                byThread.size());
+        List<Task> tasks = new ArrayList<>();
+        byThread.forEach(keys -> tasks.add(new Task(message, connection, request.map(), keys, answer)));
+        tasks.subList(1, tasks.size()).forEach(engine.getOperationService()::execute);
+        return tasks.get(0);
+    }
+
+    private void evict(String map, MessageKey key, EvictionAnswer answer) {
+        GridRecordStore records = memory.readable(map, key.partition());
+        if (records != null && records.evictIfAbsent(key.key())) {
+            answer.settle(key.index(), EvictionOutcome.DONE);
+            return;
+        }
+        if (!engine.getPartitionService().getPartition(key.partition(), false).isLocal()) {
+            answer.settle(key.index(), EvictionOutcome.FAILED);
+            return;
+        }
+        Waiter waiter = new Waiter(answer, key.index());
+        MapKey entry = new MapKey(map, key.key());
+        Eviction earlier = notRunYet.get(entry);
+        if (earlier == null || !earlier.join(waiter)) {
+            new Eviction(entry, waiter).start(key.partition());
+        }
+    }
+
+    /** One partition thread's part of a message. Hazelcast checks its login as that of an evict. */
+    private final class Task extends MapEvictMessageTask {
+
+        private final String map;
+        private final List<MessageKey> keys;
+        private final EvictionAnswer answer;
+
+        Task(ClientMessage message, Connection connection, String map, List<MessageKey> keys, EvictionAnswer answer) {
+            super(message, engine.getNode(), connection);
+            this.map = map;
+            this.keys = keys;
+            this.answer = answer;
+        }
+
+        @Override
+        public int getPartitionId() {
+            return keys.get(0).partition();
+        }
+
+        @Override
+        protected MapEvictCodec.RequestParameters decodeClientMessage(ClientMessage message) {
+            MapEvictCodec.RequestParameters evict = new MapEvictCodec.RequestParameters();
+            evict.name = map;
+            evict.key = keys.get(0).key();
+            return evict;
+        }
+
+        /** Hazelcast sends only errors this way. */
+        @Override
+        protected void sendClientMessage(ClientMessage error) {
+            answer.send(error);
+        }
+
+        @Override
+        protected void processMessage() {
+            for (MessageKey key : keys) {
+                PartitionRunners.runNow(new PartitionTask(key.partition(), () -> evict(map, key, answer)));
+            }
+            answer.taskEnded();
+        }
+    }
+
+    /** Hazelcast's eviction, together with the answers that wait for it. */
+    private final class Eviction extends EvictOperation {
+
+        private final MapKey entry;
+        private final List<Waiter> waiters = new ArrayList<>(1);
+        private boolean ended;
+
+        Eviction(MapKey entry, Waiter first) {
+            super(entry.map(), entry.key(), false);
+            this.entry = entry;
+            waiters.add(first);
+        }
+
+        /** It is tried only once, so it never follows its partition to a member where nobody sees it run. */
+        void start(int partition) {
+            notRunYet.put(entry, this);
+            try {
+                var unused = engine.getOperationService()
+                        .createInvocationBuilder(MapService.SERVICE_NAME, this, partition)
+                        .setTryCount(1)
+                        .invoke()
+                        .whenCompleteAsync((evicted, failure) -> end(failure), Runnable::run);
+            } catch (RuntimeException notStarted) {
+                end(notStarted);
+            }
+        }
+
+        /** Returns false if the eviction has failed just now. */
+        synchronized boolean join(Waiter waiter) {
+            if (ended) {
+                return false;
+            }
+            waiters.removeIf(earlier -> earlier.answer().isSent());
+            return waiters.add(waiter);
+        }
+
+        /** The thread that runs this is also the only one that joins. */
+        @Override
+        protected void runInternal() {
+            notRunYet.remove(entry, this);
+            super.runInternal();
+            awaitsOnlyBackups();
+        }
+
+        private synchronized void awaitsOnlyBackups() {
+            waiters.forEach(waiter -> waiter.answer().awaitsOnlyBackups(waiter.index()));
+        }
+
+        private synchronized void end(@Nullable Throwable failure) {
+            ended = true;
+            notRunYet.remove(entry, this);
+            EvictionOutcome outcome = failure == null ? EvictionOutcome.DONE : EvictionOutcome.FAILED;
+            waiters.forEach(waiter -> waiter.answer().settle(waiter.index(), outcome));
+        }
+    }
+}
