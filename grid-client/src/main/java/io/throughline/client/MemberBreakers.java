@@ -132,6 +132,13 @@ final class MemberBreakers {
             }
         }
 
+        /** @param permit null where another call of the same message holds it */
+        static void giveBackAnswered(@Nullable Permit permit) {
+            if (permit != null) {
+                permit.answered();
+            }
+        }
+
         /**
          * The member did not answer in time.
          *

@@ -178,6 +178,21 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     /**
+     * As {@link #putAll}, but writes straight to the shards, which is several times faster. <b>Listeners get no event of these puts.</b>
+     * The call then waits up to {@code fallback.cache-timeout} until the members have dropped their copies.
+     *
+     * @return where each was served, which is the cache only on a map with interceptors
+     */
+    public Map<K, ServedBy> putAllDirect(Map<K, ? extends V> entries) {
+        return join(startPutAllDirect(entries));
+    }
+
+    /** As {@link #putAllDirect}. */
+    public CompletionStage<Map<K, ServedBy>> putAllDirectAsync(Map<K, ? extends V> entries) {
+        return staged(() -> startPutAllDirect(entries));
+    }
+
+    /**
      * As many gets side by side, each with its own fallback.
      *
      * @return what each found, absent keys too, in the order of the keys
@@ -231,14 +246,21 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         return started(rows().put(objects.key(key), stored, ttl), key, stored);
     }
 
-    private CompletableFuture<ServedBy> started(DirectOperation put, K key, Object stored) {
-        CompletableFuture<ServedBy> written = members.put(
-                new ResilientPut(map, put, key, rows.inAttempt(stored), fallbacks).start(), put, key, stored);
+    private CompletableFuture<ServedBy> started(DirectOperation operation, K key, Object stored) {
+        ResilientPut put = new ResilientPut(map, operation, key, rows.inAttempt(stored), fallbacks, false);
+        CompletableFuture<ServedBy> outcome = outcomeOf(put, key, stored);
+        put.start();
+        return outcome;
+    }
+
+    private CompletableFuture<ServedBy> outcomeOf(ResilientPut put, K key, Object stored) {
+        CompletableFuture<ServedBy> written = members.put(put.result(), put.operation(), key, stored);
         NearCopies copies = near;
         if (copies != null) {
             // Hazelcast drops the copy when it sends the put. If the put then waits for a lock, a get can bring the old
             // value back.
-            written = written.whenComplete((served, failure) -> copies.drop(put.key()));
+            written = written.whenComplete(
+                    (served, failure) -> copies.drop(put.operation().key()));
         }
         return measured(Operation.PUT, written, served -> served);
     }
@@ -312,9 +334,28 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<Map<K, ServedBy>> startPutAll(Map<K, ? extends V> entries) {
-        SideBySide<K, ServedBy> puts = new SideBySide<>(fallbacks);
-        entries.forEach((key, value) -> add(puts, key, value)); // every entry is checked before one is sent
-        Map<K, CompletableFuture<ServedBy>> started = puts.start();
+        return putAll(entries, throughCache());
+    }
+
+    /** Hazelcast repeats a member's own failed putAll, and an attempt must not be repeated. So only clients send several in a message. */
+    private ManyPuts throughCache() {
+        return new ManyPuts(
+                fallbacks,
+                DirectOperation::partition,
+                reader == null ? puts -> puts.forEach(ResilientPut::start) : ResilientPut::startTogether);
+    }
+
+    private CompletableFuture<Map<K, ServedBy>> startPutAllDirect(Map<K, ? extends V> entries) {
+        ManyPuts puts =
+                new ManyPuts(fallbacks, DirectOperation::shard, group -> group.forEach(ResilientPut::startDirectly));
+        return putAll(entries, puts).thenCompose(served -> puts.evicted().thenApply(told -> served));
+    }
+
+    private CompletableFuture<Map<K, ServedBy>> putAll(Map<K, ? extends V> entries, ManyPuts puts) {
+        Map<K, CompletableFuture<ServedBy>> started = new LinkedHashMap<>();
+        entries.forEach(
+                (key, value) -> started.put(key, add(puts, key, value))); // Every entry is checked before one is sent.
+        puts.start();
         return all(started).exceptionally(first -> {
             throw errorOfAll(started);
         });
@@ -342,15 +383,22 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<Map<K, Outcome<ServedBy>>> startPutEach(Map<K, ? extends V> entries) {
-        SideBySide<K, ServedBy> puts = new SideBySide<>(fallbacks);
-        entries.forEach((key, value) -> addOrRefuse(puts::add, key, () -> add(puts, key, value)));
-        return each(puts.start());
+        ManyPuts puts = throughCache();
+        Map<K, CompletableFuture<ServedBy>> started = new LinkedHashMap<>();
+        entries.forEach((key, value) -> addOrRefuse(
+                (invalid, refusal) -> started.put(invalid, CompletableFuture.failedFuture(refusal)),
+                key,
+                () -> started.put(key, add(puts, key, value))));
+        puts.start();
+        return each(started);
     }
 
-    private void add(SideBySide<K, ServedBy> puts, K key, V value) {
+    private CompletableFuture<ServedBy> add(ManyPuts puts, K key, V value) {
         Object stored = objects.value(value);
-        DirectOperation put = rows().put(objects.key(key), stored);
-        puts.add(key, put.shard(), () -> started(put, key, stored), put::refused);
+        ResilientPut put = new ResilientPut(
+                map, rows().put(objects.key(key), stored), key, rows.inAttempt(stored), fallbacks, true);
+        puts.add(put);
+        return outcomeOf(put, key, stored);
     }
 
     private CompletableFuture<Map<K, Reading<V>>> startGetAll(Collection<K> keys) {

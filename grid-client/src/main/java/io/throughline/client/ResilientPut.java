@@ -10,11 +10,17 @@ import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.direct.DirectOperation;
 import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.direct.SentAttempt;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResilientPut {
 
+    private static final CompletableFuture<Void> NOTHING_TO_EVICT = CompletableFuture.completedFuture(null);
+
     private final IMap<Object, Object> map;
     private final DirectOperation operation;
 
@@ -36,29 +44,62 @@ final class ResilientPut {
     private final Fallbacks fallbacks;
     private final CompletableFuture<ServedBy> result = new CompletableFuture<>();
     private final AtomicBoolean decided = new AtomicBoolean();
-    private final Sending sending;
-    private volatile boolean attemptRefused;
+    private final boolean ofMany;
 
-    ResilientPut(IMap<Object, Object> map, DirectOperation operation, Object key, Object value, Fallbacks fallbacks) {
+    /** The time of a call with many keys begins for each key when its turn has come. */
+    private volatile Sending sending;
+
+    private volatile boolean attemptRefused;
+    private volatile CompletableFuture<Void> evicted = NOTHING_TO_EVICT;
+
+    ResilientPut(
+            IMap<Object, Object> map,
+            DirectOperation operation,
+            Object key,
+            Object value,
+            Fallbacks fallbacks,
+            boolean ofMany) {
         this.map = map;
         this.operation = operation;
         this.key = key;
         this.value = value;
         this.fallbacks = fallbacks;
-        this.sending = new Sending(fallbacks.config().directTimeout());
+        this.ofMany = ofMany;
+        this.sending = new Sending(fallbacks.config().directTimeout(), ofMany);
     }
 
-    CompletableFuture<ServedBy> start() {
-        Permit permit = fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
-        if (permit == null) {
-            fallBack(null, null);
-        } else {
-            attempt(permit);
-        }
+    DirectOperation operation() {
+        return operation;
+    }
+
+    CompletableFuture<ServedBy> result() {
         return result;
     }
 
-    private void attempt(Permit permit) {
+    /** Completes when the cache has heard of a direct write. It must be called after the result has completed. */
+    CompletableFuture<Void> evicted() {
+        return evicted;
+    }
+
+    private void begin() {
+        if (ofMany) {
+            sending = new Sending(fallbacks.config().directTimeout(), true);
+        }
+    }
+
+    /** Skips the cache. */
+    void startDirectly() {
+        begin();
+        fallBack(null, null);
+    }
+
+    void start() {
+        Permit permit = askForPermit();
+        if (permit == null) {
+            startDirectly();
+            return;
+        }
+        begin();
         SentAttempt attempt = operation.attempt(fallbacks.config().cacheTimeout());
         CompletableFuture<Void> answer =
                 set(map, key, new AttemptEnvelope(attempt.attempt(), value), operation.ttlMillis());
@@ -73,20 +114,84 @@ final class ResilientPut {
         });
     }
 
+    private @Nullable Permit askForPermit() {
+        return fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
+    }
+
+    /** Sends the attempts of one partition in one message. The first put holds the permit for all. None may have a time to live. */
+    static void startTogether(List<ResilientPut> puts) {
+        ResilientPut first = puts.get(0);
+        if (puts.size() == 1) {
+            first.start();
+            return;
+        }
+        Permit permit = first.askForPermit();
+        if (permit == null) {
+            puts.forEach(ResilientPut::startDirectly);
+            return;
+        }
+        Duration patience = first.fallbacks.config().cacheTimeout();
+        Map<ResilientPut, SentAttempt> attempts = new LinkedHashMap<>();
+        IdentityHashMap<Object, Object> envelopes = new IdentityHashMap<>();
+        for (ResilientPut put : puts) {
+            put.begin();
+            SentAttempt attempt = put.operation.attempt(patience);
+            attempts.put(put, attempt);
+            envelopes.put(put.key, new AttemptEnvelope(attempt.attempt(), put.value));
+        }
+        CompletableFuture<Void> answer = sent(() -> first.map.setAllAsync(envelopes));
+        Future<?> timeout = first.fallbacks.after(
+                patience,
+                () -> attempts.forEach((put, attempt) -> put.timedOut(put.equals(first) ? permit : null, attempt)));
+        Stages.whenDone(answer, (done, failure) -> {
+            timeout.cancel(false);
+            if (failure == null) {
+                puts.forEach(put -> put.written(put.equals(first) ? permit : null));
+            } else {
+                MemberAnswer said = MemberAnswer.of(failure);
+                attempts.forEach((put, attempt) ->
+                        put.failedWithOthers(put.equals(first) ? permit : null, attempt, said, failure));
+            }
+        });
+    }
+
+    /** The error does not say which keys were stored, so the shard decides each. It could not tell what a trigger has changed. */
+    private void failedWithOthers(
+            @Nullable Permit permit, SentAttempt attempt, MemberAnswer answer, Throwable failure) {
+        if (!decided.compareAndSet(false, true)) {
+            return;
+        }
+        if (answer.isDenial()) {
+            Permit.giveBackAnswered(permit);
+            result.completeExceptionally(answer.refusal(failure));
+        } else if (answer.kind() == Kind.ALTERED) {
+            Permit.giveBackAnswered(permit);
+            altered(answer);
+        } else if (answer.kind() == Kind.ASK_THE_SHARD) {
+            fallBack(permit, attempt);
+        } else {
+            Permit.giveBackAnswered(permit);
+            fallBack(null, attempt);
+        }
+    }
+
     static CompletableFuture<Void> set(IMap<Object, Object> map, Object key, AttemptEnvelope envelope, long ttlMillis) {
+        return sent(() -> ttlMillis == 0
+                ? map.setAsync(key, envelope)
+                : map.setAsync(key, envelope, ttlMillis, TimeUnit.MILLISECONDS));
+    }
+
+    private static CompletableFuture<Void> sent(Supplier<CompletionStage<Void>> call) {
         try {
-            CompletionStage<Void> answer = ttlMillis == 0
-                    ? map.setAsync(key, envelope)
-                    : map.setAsync(key, envelope, ttlMillis, TimeUnit.MILLISECONDS);
-            return answer.toCompletableFuture();
+            return call.get().toCompletableFuture();
         } catch (RuntimeException notSent) {
             return CompletableFuture.failedFuture(notSent);
         }
     }
 
-    private void written(Permit permit) {
+    private void written(@Nullable Permit permit) {
         if (decided.compareAndSet(false, true)) {
-            permit.answered();
+            Permit.giveBackAnswered(permit);
             result.complete(ServedBy.CACHE);
         } else if (sending.callOff()) {
             result.complete(ServedBy.CACHE);
@@ -132,14 +237,18 @@ final class ResilientPut {
             }
             case ALTERED -> {
                 permit.answered();
-                invalidate();
-                result.completeExceptionally(new UnknownOutcomeException(answer.code(), answer.story(), null));
+                altered(answer);
             }
             case REFUSED, REFUSED_BY_THIS_MEMBER, ASK_THE_SHARD -> fallBack(permit, attempt);
         }
     }
 
-    private void timedOut(Permit permit, SentAttempt attempt) {
+    private void altered(MemberAnswer answer) {
+        invalidate();
+        result.completeExceptionally(new UnknownOutcomeException(answer.code(), answer.story(), null));
+    }
+
+    private void timedOut(@Nullable Permit permit, SentAttempt attempt) {
         if (decided.compareAndSet(false, true)) {
             fallBack(permit, attempt);
         }
@@ -177,6 +286,6 @@ final class ResilientPut {
     }
 
     private void invalidate() {
-        var unused = fallbacks.invalidations().of(map.getName(), operation.key());
+        evicted = fallbacks.invalidations().of(map.getName(), operation.key());
     }
 }

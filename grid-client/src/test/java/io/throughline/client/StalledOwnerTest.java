@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
+import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
@@ -87,6 +88,29 @@ class StalledOwnerTest {
                     .isPositive();
             grid.restore();
         }
+    }
+
+    @Test
+    void the_fallbacks_of_a_burst_share_commits_and_none_is_refused() {
+        MemberProcess owner = grid.member(2);
+        List<String> keys = keysOf(owner, 1500);
+        long before = directCommits();
+        owner.pause();
+
+        var puts = keys.stream()
+                .map(key -> kv.putAsync(key, "burst").toCompletableFuture())
+                .toList();
+
+        assertThat(puts).allSatisfy(put -> assertThat(put.join()).isEqualTo(ServedBy.SHARD));
+        owner.resume();
+        assertThat(directCommits() - before).isBetween(2L, keys.size() / 5L);
+        assertThat(TestClient.rows(grid, keys).values()).hasSameSizeAs(keys).containsOnly("burst");
+    }
+
+    private long directCommits() {
+        return client.meters().get("throughline.client.direct.batch.rows").summaries().stream()
+                .mapToLong(DistributionSummary::count)
+                .sum();
     }
 
     @Test

@@ -69,12 +69,7 @@ public final class DirectOperation {
      * @param attempt what was sent through the cache before, and may still arrive; null where nothing was
      */
     public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending) {
-        return start(attempt, sending, false);
-    }
-
-    /** As {@link #start}, for one of the many keys of a call. Such a call limits its own writes, and they leave the queue to others. */
-    public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending, boolean ofMany) {
-        PendingWrite pending = new PendingWrite(write, number, new Copies(attempt).on(shard.clock()), sending, ofMany);
+        PendingWrite pending = new PendingWrite(write, number, new Copies(attempt).on(shard.clock()), sending);
         Objects.requireNonNullElse(shard.successorFor(write.address()), shard)
                 .writes()
                 .admit(pending);

@@ -14,7 +14,6 @@ final class PendingWrite {
     private final long number;
     private final Copies copies;
     private final Sending sending;
-    private final boolean ofMany;
     private final CompletableFuture<DirectOutcome> result = new CompletableFuture<>();
     private DirectWrite write;
     private @Nullable DirectFailures failures;
@@ -29,12 +28,11 @@ final class PendingWrite {
     private int setbacks;
 
     /** @param number higher than that of every write whose call began before this one was made */
-    PendingWrite(DirectWrite write, long number, Copies copies, Sending sending, boolean ofMany) {
+    PendingWrite(DirectWrite write, long number, Copies copies, Sending sending) {
         this.write = write;
         this.number = number;
         this.copies = copies;
         this.sending = sending;
-        this.ofMany = ofMany;
     }
 
     DirectWrite write() {
@@ -59,7 +57,7 @@ final class PendingWrite {
 
     /** Tells whether it belongs to a call with many keys. */
     boolean isOfMany() {
-        return ofMany;
+        return sending.isOfMany();
     }
 
     CompletableFuture<DirectOutcome> result() {

@@ -18,10 +18,17 @@ public final class Sending {
     private final Duration timeout;
     private final long deadlineNanos;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.WAITING);
+    private final boolean ofMany;
     private volatile long turnNanos;
 
     /** The time runs from here. */
     public Sending(Duration timeout) {
+        this(timeout, false);
+    }
+
+    /** @param ofMany whether it is a write of a call with many keys. Such a call limits its own writes, so the queue's limit spares them. */
+    public Sending(Duration timeout, boolean ofMany) {
+        this.ofMany = ofMany;
         this.timeout = timeout;
         this.turnNanos = System.nanoTime();
         this.deadlineNanos = turnNanos + timeout.toNanos();
@@ -43,6 +50,10 @@ public final class Sending {
 
     void hasItsTurn(long nanos) {
         turnNanos = nanos;
+    }
+
+    boolean isOfMany() {
+        return ofMany;
     }
 
     Duration timeout() {

@@ -1,0 +1,90 @@
+package io.throughline.client;
+
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.direct.DirectOperation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The puts of one call, in groups that start together. {@link SideBySide} limits the groups under way. For one thread. */
+final class ManyPuts {
+
+    /** All groups under way must be stored within {@code fallback.cache-timeout}. */
+    private static final int MOST_PUTS = 16;
+
+    private static final int MOST_BYTES = 64 << 10;
+
+    private final Fallbacks fallbacks;
+    private final List<ResilientPut> all = new ArrayList<>();
+    private final SideBySide<Group, Void> groups;
+    private final Function<DirectOperation, Object> groupedBy;
+    private final Consumer<List<ResilientPut>> start;
+    private final Map<Object, Group> filling = new HashMap<>();
+
+    /** @param groupedBy must separate the shards at least */
+    ManyPuts(Fallbacks fallbacks, Function<DirectOperation, Object> groupedBy, Consumer<List<ResilientPut>> start) {
+        this.fallbacks = fallbacks;
+        this.groups = new SideBySide<>(fallbacks);
+        this.groupedBy = groupedBy;
+        this.start = start;
+    }
+
+    void add(ResilientPut put) {
+        DirectOperation operation = put.operation();
+        Object name = groupedBy.apply(operation);
+        Group group = filling.get(name);
+        if (group == null || group.puts.size() == MOST_PUTS || group.bytes + operation.bytes() > MOST_BYTES) {
+            group = new Group();
+            filling.put(name, group);
+            groups.add(group, operation.shard(), group::start, group::refuse);
+        }
+        all.add(put);
+        group.puts.add(put);
+        group.bytes += operation.bytes();
+    }
+
+    /** Must be called once. Each put's result completes, also if it is never sent. */
+    void start() {
+        groups.start()
+                .forEach((group, ended) -> Stages.whenDone(ended, (done, failure) -> {
+                    if (failure != null) {
+                        group.puts.forEach(put -> put.result().completeExceptionally(failure));
+                    }
+                }));
+    }
+
+    /** Completes when the cache has heard of all direct writes, or has had its time. It must be called after all puts have ended. */
+    CompletableFuture<Void> evicted() {
+        CompletableFuture<Void> told =
+                CompletableFuture.allOf(all.stream().map(ResilientPut::evicted).toArray(CompletableFuture[]::new));
+        Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> told.complete(null));
+        Stages.whenDone(told, (done, never) -> timeout.cancel(false));
+        return told;
+    }
+
+    private final class Group {
+
+        private final List<ResilientPut> puts = new ArrayList<>();
+        private long bytes;
+
+        CompletableFuture<Void> start() {
+            start.accept(puts);
+            return CompletableFuture.allOf(
+                    puts.stream().map(ResilientPut::result).toArray(CompletableFuture[]::new));
+        }
+
+        /** Each put gets an error that names its own key. */
+        RefusedException refuse(ErrorCode code, String what, String wayOut, @Nullable Throwable cause) {
+            puts.forEach(
+                    put -> put.result().completeExceptionally(put.operation().refused(code, what, wayOut, cause)));
+            return puts.get(0).operation().refused(code, what, wayOut, cause);
+        }
+    }
+}
