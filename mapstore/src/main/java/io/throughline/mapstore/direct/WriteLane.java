@@ -144,8 +144,9 @@ final class WriteLane {
             later(threads, backoff.nextNanos(), () -> nextBatch(queue, backoff));
             return;
         }
-        // As on a member, a lone caller never waits for company.
-        int commits = queue.hasFullBatch() ? 0 : Math.min(2, batch.size() - 1);
+        // A lone caller never waits for company, and neither does a key whose values must be stored one by one.
+        long stored = batch.stream().filter(PendingWrite::isApplied).count();
+        int commits = queue.hasFullBatch() ? 0 : (int) Math.min(2, Math.max(0, stored - 1));
         later(
                 threads,
                 Math.min(commits * (System.nanoTime() - begun), LONGEST_PAUSE_NANOS),

@@ -30,25 +30,40 @@ public final class GridConnection implements AutoCloseable {
 
     /** @throws CommandFailed if no member answers */
     public static GridConnection open(GridUnderLoad grid) {
-        HazelcastInstance writer = client(grid);
+        HazelcastInstance writer = client(grid, false);
+        if (grid.client() == LoadingClient.RESILIENT) {
+            // The first client has shown that a member answers. It would shut down for good if all members were away
+            // for seconds.
+            writer.shutdown();
+            return resilient(grid, client(grid, true));
+        }
         try {
-            return switch (grid.client()) {
-                case PLAIN -> new GridConnection(writer, client(grid), null);
-                case RESILIENT ->
-                    new GridConnection(
-                            writer,
-                            writer,
-                            ResilientGrid.open(writer, grid.config().file()));
-            };
+            return new GridConnection(writer, client(grid, false), null);
         } catch (RuntimeException failed) {
             writer.shutdown();
             throw failed;
         }
     }
 
-    private static HazelcastInstance client(GridUnderLoad grid) {
+    private static GridConnection resilient(GridUnderLoad grid, HazelcastInstance writer) {
+        try {
+            return new GridConnection(
+                    writer, writer, ResilientGrid.open(writer, grid.config().file()));
+        } catch (RuntimeException failed) {
+            writer.shutdown();
+            throw failed;
+        }
+    }
+
+    private static HazelcastInstance client(GridUnderLoad grid, boolean outlastsMembers) {
         ClientConfig config = GridClients.config(grid.addresses());
         config.setClusterName(grid.cluster());
+        if (outlastsMembers) {
+            config.getConnectionStrategyConfig()
+                    .getConnectionRetryConfig()
+                    .setClusterConnectTimeoutMillis(-1)
+                    .setMaxBackoffMillis(2_000);
+        }
         config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new TextObject.Serializer());
         // Every operation is to have an answer before the load stops waiting for it.
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
