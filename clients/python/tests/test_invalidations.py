@@ -192,7 +192,7 @@ def test_the_message_is_that_of_the_vectors(vector: dict[str, Any]):
     assert [Evicted(outcome).name for outcome in evictor.outcomes(answer)] == vector["outcomes"]
 
 
-@pytest.mark.parametrize("members_are_new", [False])
+@pytest.mark.parametrize("members_are_new", [True, False])
 def test_members_drop_the_copies_of_many_keys(
     open_resilient: Open, client: HazelcastClient, monkeypatch: pytest.MonkeyPatch, members_are_new: bool
 ):
