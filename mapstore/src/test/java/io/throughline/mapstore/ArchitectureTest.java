@@ -80,7 +80,7 @@ class ArchitectureTest {
             .whereLayer("direct")
             .mayOnlyBeAccessedByLayers("move")
             .whereLayer("attempt")
-            .mayOnlyBeAccessedByLayers("table", "statement", "batch", "store", "direct", "hazelcast")
+            .mayOnlyBeAccessedByLayers("feature", "table", "statement", "batch", "store", "direct", "hazelcast")
             .whereLayer("shard")
             .mayOnlyBeAccessedByLayers(
                     "move", "member", "feature", "statement", "writer", "batch", "store", "schema", "direct", "top")

@@ -364,6 +364,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         } else if (outcome == AttemptOutcome.APPLIED) {
             migrationRetries.stored(row.partition());
             row.storedAs(reply.userRows().documentOf(row.address()));
+            row.accepted(reply.timely().get(row.address()));
             row.succeed();
         } else {
             row.fail(BatchFailures.notTaken(row, outcome));

@@ -2,9 +2,13 @@ package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.attempt.TimelyDeadlines;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.table.RowWrite;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,7 @@ public final class PendingWrite extends Pending {
     private volatile boolean metLockWithoutHolder;
     private volatile @Nullable Object expired;
     private volatile @Nullable String stored;
+    private volatile @Nullable TimelyDeadlines timely;
     private volatile @Nullable Lane<PendingWrite> firstLane;
 
     public PendingWrite(RowWrite row, Duration timeout) {
@@ -42,6 +47,26 @@ public final class PendingWrite extends Pending {
     /** Says that this write stands for earlier ones of its row, which are not sent. To be called before it is submitted. */
     public void skipsValues() {
         skipping = true;
+    }
+
+    /** Returns an attempt's write that also stands for these earlier attempts, of which the newest comes first. */
+    public PendingWrite overwriting(List<Attempt> earlier) {
+        return new PendingWrite(
+                new RowWrite(row.address(), row.value(), row.attempt(), row.expiry(), row.expected(), earlier),
+                timeout());
+    }
+
+    void accepted(@Nullable TimelyDeadlines deadlines) {
+        timely = deadlines;
+    }
+
+    /** Returns why the row would not have taken an attempt that this write has overwritten, or null if it would have. */
+    public @Nullable ThroughlineException rejectionOf(Attempt overwritten) {
+        TimelyDeadlines deadlines = timely;
+        AttemptOutcome outcome = deadlines == null || overwritten.equals(row.attempt())
+                ? AttemptOutcome.APPLIED
+                : deadlines.judge(overwritten);
+        return outcome == AttemptOutcome.APPLIED ? null : BatchFailures.notTaken(this, outcome);
     }
 
     boolean isSkipping() {

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.attempt.TimelyDeadlines;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.writer.WriterRow;
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param durable whether the commit is as durable as promised. It is not if its wait for the standbys was cancelled, which PostgreSQL
  *     reports as a success with a warning
  * @param notApplied the attempts of the batch that their rows did not take
+ * @param timely the deadlines that each row accepted, if its attempt overwrites others
  * @param changed the conditional writes whose rows were not as expected
  * @param altered the writes that a trigger or a rule has skipped or changed
  * @param expired the column of the last value of each expired entry that the batch has removed or overwritten
@@ -27,6 +29,7 @@ public record BatchReply(
         Obstacle obstacle,
         boolean durable,
         Map<RowAddress, AttemptOutcome> notApplied,
+        Map<RowAddress, TimelyDeadlines> timely,
         Set<RowAddress> changed,
         Set<RowAddress> altered,
         Map<RowAddress, Object> expired,

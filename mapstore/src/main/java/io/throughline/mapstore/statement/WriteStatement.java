@@ -1,6 +1,7 @@
 package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.attempt.TimelyDeadlines;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
@@ -209,6 +210,7 @@ public final class WriteStatement {
         }
         limit.impose().skipToLastResult(statement);
         Map<RowAddress, AttemptOutcome> notApplied = new HashMap<>();
+        Map<RowAddress, TimelyDeadlines> timely = new HashMap<>();
         Map<RowAddress, Object> expired = new HashMap<>();
         Set<RowAddress> changed = new HashSet<>();
         UserRows userRows = new UserRows();
@@ -216,7 +218,7 @@ public final class WriteStatement {
             part.sql().skipToLastResult(statement);
             try (ResultSet result = statement.getResultSet()) {
                 switch (part.kind()) {
-                    case ATTEMPT, OUTCOMES -> readOutcomes(result, part, notApplied);
+                    case ATTEMPT, OUTCOMES -> readOutcomes(result, part, notApplied, timely);
                     case EXPIRE -> expired.putAll(part.table().ends().readExpired(result, part.rows()));
                     case CONDITIONAL, CHANGED -> {
                         while (result.next()) {
@@ -258,7 +260,16 @@ public final class WriteStatement {
                 }
             }
             return new BatchReply(
-                    writer, applied, obstacle, durable, Map.copyOf(notApplied), changed, altered, expired, userRows);
+                    writer,
+                    applied,
+                    obstacle,
+                    durable,
+                    Map.copyOf(notApplied),
+                    timely,
+                    changed,
+                    altered,
+                    expired,
+                    userRows);
         } catch (SQLException failure) {
             throw CommitGuard.failedAfterCommit(failure);
         }
@@ -275,12 +286,19 @@ public final class WriteStatement {
     }
 
     /** In the order of the rows. */
-    private static void readOutcomes(ResultSet outcomes, Part part, Map<RowAddress, AttemptOutcome> notApplied)
+    private static void readOutcomes(
+            ResultSet outcomes,
+            Part part,
+            Map<RowAddress, AttemptOutcome> notApplied,
+            Map<RowAddress, TimelyDeadlines> timely)
             throws SQLException {
         while (outcomes.next()) {
             AttemptOutcome outcome = AttemptOutcome.valueOf(outcomes.getString(2));
+            RowWrite row = part.rows().get(outcomes.getInt(1) - 1);
             if (outcome != AttemptOutcome.APPLIED) {
-                notApplied.put(part.rows().get(outcomes.getInt(1) - 1).address(), outcome);
+                notApplied.put(row.address(), outcome);
+            } else if (!row.overwritten().isEmpty()) {
+                timely.put(row.address(), new TimelyDeadlines(outcomes.getLong(3), outcomes.getLong(4)));
             }
         }
     }

@@ -37,13 +37,26 @@ final class EntriesBatches implements Table.Batches {
     private static final String ATTEMPT = """
             INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
             SELECT <<batch.map, >>batch.key, batch.partition, %s, -batch.deadline, %s, clock_timestamp()[[, %s]]
-            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[], ?::bigint[])
-                AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>deadline, id)
+            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[], ?::bigint[]{and_arrays})
+                AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>deadline, id{and_ids})
             WHERE batch.deadline BETWEEN %s AND %s + ? AND %s{and_knows_ends}
             ON CONFLICT (<<map, >>key) DO UPDATE
             SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
                 attempts = %s{new_end}
             WHERE row.not_before < -excluded.not_before AND %s""";
+
+    /**
+     * An attempt that overwrites others has the row record their ids too, as many as it remembers. With more than that, all its times are
+     * this commit's, so a fallback sees that it may have been forgotten and does not write again.
+     */
+    private static final String TAKEN_TOGETHER =
+            "(ARRAY[batch.id, %1$s, batch.id2, %1$s, batch.id3, %1$s, batch.id4, %1$s])[1:2 * num_nonnulls(batch.id, batch.id2, batch.id3, batch.id4)]";
+
+    /** A row that has taken one of the overwritten attempts before takes none. Ids are random, so one array serves the whole batch. */
+    private static final String NONE_TAKEN = " AND NOT coalesce(row.attempts && ?::bigint[], false)";
+
+    /** The {@code TimelyDeadlines} of a row that has just taken an attempt. */
+    private static final String TIMELY = ", greatest(row.not_before + 1, row.attempts[2]), row.attempts[2] + ?";
 
     /** {@link #ATTEMPT} has locked every row, including those that refused, so this query sees what it decided on. */
     private static final String ATTEMPT_OUTCOME = """
@@ -51,7 +64,7 @@ final class EntriesBatches implements Table.Batches {
                 WHEN row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1] THEN 'APPLIED'
                 WHEN batch.id = ANY (row.attempts) THEN 'REPEATED'
                 WHEN row.not_before >= batch.deadline OR batch.deadline <= %s THEN 'OVERTAKEN'
-                ELSE 'AHEAD' END
+                ELSE 'AHEAD' END%s
             FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) WITH ORDINALITY AS batch (<<map, >>key, deadline, id, number)
             LEFT JOIN {table} AS row ON <<row.map = batch.map AND >>row.key = batch.key""";
 
@@ -106,17 +119,33 @@ final class EntriesBatches implements Table.Batches {
     /** It is built at its first use, because a member may have thousands of maps that never need it. */
     private volatile @Nullable String conditional;
 
+    /** So is this, for the batches in which attempts overwrite others. */
+    private volatile @Nullable String combinedAttempt;
+
     EntriesBatches(EntriesLayout layout) {
         String value = layout.value().fromParameter("batch.value");
         String end = layout.endValues("batch.ttl", "batch.idle");
         this.layout = layout;
         this.putOne = layout.fill(PUT.formatted(value, end, ONE, MAY_WRITE));
         this.putMany = layout.fill(PUT.formatted(value, end, MANY, MAY_WRITE));
-        this.attempt = layout.fill(ATTEMPT.formatted(
-                value, RowGuard.takenNow("batch.id"), end, NOW, NOW, MAY_WRITE, RowGuard.REMEMBER, RowGuard.NOT_TAKEN));
-        this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW));
+        this.attempt = attemptText(layout, RowGuard.takenNow("batch.id"), "", "", RowGuard.NOT_TAKEN);
+        this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW, ""));
         this.delete = layout.fill(DELETE.formatted(MAY_WRITE));
         this.tombstone = layout.fill(TOMBSTONE.formatted(MAY_WRITE));
+    }
+
+    private static String attemptText(EntriesLayout layout, String taken, String arrays, String ids, String notTaken) {
+        return layout.fill(ATTEMPT.replace("{and_arrays}", arrays)
+                .replace("{and_ids}", ids)
+                .formatted(
+                        layout.value().fromParameter("batch.value"),
+                        taken,
+                        layout.endValues("batch.ttl", "batch.idle"),
+                        NOW,
+                        NOW,
+                        MAY_WRITE,
+                        RowGuard.REMEMBER,
+                        notTaken));
     }
 
     @Override
@@ -145,13 +174,54 @@ final class EntriesBatches implements Table.Batches {
                 rows.stream().map(row -> Objects.requireNonNull(row.attempt())).toList();
         Long[] deadlines = attempts.stream().map(Attempt::deadline).toArray(Long[]::new);
         Long[] ids = attempts.stream().map(Attempt::id).toArray(Long[]::new);
-        return withRows(Sql.of(attempt), rows)
+        boolean combined = rows.stream().anyMatch(row -> !row.overwritten().isEmpty());
+        Sql write = withRows(Sql.of(combined ? combinedAttempt() : attempt), rows)
                 .withArray("int8", deadlines)
-                .withArray("int8", ids)
-                .with(maxClockSkew.toMillis())
-                .then(layout.withKeysOf(Sql.of(attemptOutcome), rows)
-                        .withArray("int8", deadlines)
-                        .withArray("int8", ids));
+                .withArray("int8", ids);
+        Sql outcome;
+        if (combined) {
+            for (int place = 0; place < RowGuard.OPERATIONS - 1; place++) {
+                write.withArray("int8", overwrittenIdsAt(place, rows));
+            }
+            write.with(maxClockSkew.toMillis()).withArray("int8", overwrittenIds(rows));
+            outcome =
+                    Sql.of(layout.fill(ATTEMPT_OUTCOME.formatted(NOW, TIMELY))).with(maxClockSkew.toMillis());
+        } else {
+            write.with(maxClockSkew.toMillis());
+            outcome = Sql.of(attemptOutcome);
+        }
+        return write.then(
+                layout.withKeysOf(outcome, rows).withArray("int8", deadlines).withArray("int8", ids));
+    }
+
+    private String combinedAttempt() {
+        String text = combinedAttempt;
+        if (text == null) {
+            text = attemptText(
+                    layout,
+                    TAKEN_TOGETHER.formatted(NOW),
+                    ", ?::bigint[], ?::bigint[], ?::bigint[]",
+                    ", id2, id3, id4",
+                    RowGuard.NOT_TAKEN + NONE_TAKEN);
+            combinedAttempt = text;
+        }
+        return text;
+    }
+
+    private static Long[] overwrittenIds(List<RowWrite> rows) {
+        return rows.stream()
+                .flatMap(row -> row.overwritten().stream())
+                .map(Attempt::id)
+                .toArray(Long[]::new);
+    }
+
+    private static @Nullable Long[] overwrittenIdsAt(int place, List<RowWrite> rows) {
+        @Nullable Long[] ids = new Long[rows.size()];
+        for (int index = 0; index < ids.length; index++) {
+            List<Attempt> overwritten = rows.get(index).overwritten();
+            ids[index] = place < overwritten.size() ? overwritten.get(place).id() : null;
+        }
+        return ids;
     }
 
     @Override

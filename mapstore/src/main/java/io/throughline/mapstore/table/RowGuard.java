@@ -12,6 +12,8 @@ public final class RowGuard {
     /** An id and the time when it was taken, for each of the last four operations. */
     public static final int REMEMBERED = 8;
 
+    static final int OPERATIONS = REMEMBERED / 2;
+
     static final String REMEMBER = "(excluded.attempts || row.attempts)[1:" + REMEMBERED + "]";
 
     static final String NOT_TAKEN = "(row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))";

@@ -4,6 +4,7 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +13,21 @@ import org.jspecify.annotations.Nullable;
  * @param value null to delete the row, or if only the expiry is written
  * @param attempt null for a plain write, which no row refuses
  * @param expected the {@link Fingerprint} without which the row is left alone. An attempt has none.
+ * @param overwritten the earlier attempts whose values this attempt skips, the newest first
  */
 public record RowWrite(
         RowAddress address,
         @Nullable ColumnValue value,
         @Nullable Attempt attempt,
         Expiry expiry,
-        long expected) {
+        long expected,
+        List<Attempt> overwritten) {
+
+    /** Makes a write that stands only for itself. */
+    public RowWrite(
+            RowAddress address, @Nullable ColumnValue value, @Nullable Attempt attempt, Expiry expiry, long expected) {
+        this(address, value, attempt, expiry, expected, List.of());
+    }
 
     /** Makes a write that does not depend on what its row holds. */
     public RowWrite(RowAddress address, @Nullable ColumnValue value, @Nullable Attempt attempt, Expiry expiry) {

@@ -12,6 +12,7 @@ public enum Property {
     ONE_AT_A_TIME("the answers are those of a map that takes the calls one at a time"),
     PROCESSED_ONCE("an entry processor runs once for each delivery, and is stored at most once"),
     OWN_REFUSAL("no put is refused for the value of another call"),
+    DECIDED("no fallback ends as unknown because a run has made its row forget it"),
     EVERY_VALUE_SEEN("a trigger sees every write that arrives after its creation"),
     ONE_SHARD_SERVES("two shards never serve the same partition"),
     SERVED_IN_THE_END("a shard serves the partition in the end, even if no mover takes another step"),

@@ -24,6 +24,8 @@ import com.hazelcast.spi.impl.operationservice.impl.responses.CallTimeoutRespons
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
@@ -35,6 +37,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One operation of a {@link Run}. It is decided before the commit, and carried out in its turn after the commit. */
 final class QueuedCall {
+
+    /**
+     * A fallback whose id the row has forgotten counts as written only if the row has taken a write more than 50 ms after it was sent
+     * ({@code Verdict}). Clients of every release judge like that, so an attempt waits this long before a run may overwrite it.
+     */
+    private static final long OLD_AFTER_MILLIS = 60;
 
     private final MapOperation operation;
     private RunRow row;
@@ -49,6 +57,7 @@ final class QueuedCall {
     private @Nullable EntryOperator processed;
     private boolean writes;
     private @Nullable Data output;
+    private @Nullable Attempt attempt;
 
     /** What the processor has thrown, or why the value is refused. */
     private @Nullable Throwable fault;
@@ -67,6 +76,10 @@ final class QueuedCall {
         return operation instanceof ReadonlyKeyBasedMapOperation && operation.getStartingStep() == GetOpSteps.READ;
     }
 
+    static boolean isAttempt(State call) {
+        return call.getNewValue() instanceof Data value && value.getType() == AttemptEnvelope.TYPE_ID;
+    }
+
     @Nullable
     EntryProcessor<?, ?, ?> processor() {
         return operation instanceof EntryOperation ? operation.createState().getEntryProcessor() : null;
@@ -83,7 +96,18 @@ final class QueuedCall {
 
     /** The input is unknown if the set that should have provided it was refused. */
     boolean canBeDecided() {
-        return row.isKnown() || operation instanceof SetOperation;
+        QueuedCall before = row.lastWriter();
+        return (row.isKnown() || operation instanceof SetOperation)
+                && (before == null || isGet(operation) || mayOverwrite(before));
+    }
+
+    /** A plain write would have the row neither judge nor record the attempts, and might use the value of one that turns out to be late. */
+    private boolean mayOverwrite(QueuedCall before) {
+        if (!isAttempt(operation.createState())) {
+            return before.attempt == null;
+        }
+        long now = operation.getNodeEngine().getClusterService().getClusterTime();
+        return before.attempt != null && now - before.operation.getInvocationTime() >= OLD_AFTER_MILLIS;
     }
 
     /** Takes the row's latest value as its input, and gives the row its output. Returns the bytes that it holds until its turn. */
@@ -119,7 +143,7 @@ final class QueuedCall {
     }
 
     private void write(@Nullable Object value) {
-        row.change(this, value, StoreArguments.of(operation.getMapContainer()));
+        attempt = row.change(this, value, StoreArguments.of(operation.getMapContainer()), refusals);
         output = row.value();
         writes = true;
     }
@@ -131,6 +155,12 @@ final class QueuedCall {
         ThroughlineException failure = row.failure();
         if (failure != null && (writes || (isProcessor && !inputIsStored))) {
             return failing(() -> refusals.answer(failure));
+        }
+        ThroughlineException rejection = row.rejectionOf(attempt);
+        if (rejection != null) {
+            // Its fallback may have been written and overwritten, so nothing may show its value.
+            writes = false;
+            return failing(() -> refusals.answer(rejection));
         }
         if (isProcessor && !inputIsStored) {
             return failing(() -> refusals.answer(inputNotStored(Objects.requireNonNull(source).row)));
@@ -227,9 +257,13 @@ final class QueuedCall {
                         null));
     }
 
-    /** Hazelcast may repeat a put at the new owner, like any put whose partition moves after its store. A processor would apply twice. */
+    /**
+     * Hazelcast may repeat a put at the new owner, like any put whose partition moves after its store. A processor would apply twice, and so
+     * would an attempt whose id the row does not remember.
+     */
     private boolean isRepeated(Object error) {
         return processed == null
+                && attempt == null
                 && (error instanceof RetryableException || error instanceof HazelcastInstanceNotActiveException);
     }
 }

@@ -11,7 +11,6 @@ import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
-import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
@@ -42,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Invariant.</b> All calls of a run have arrived before its commit, and none shows anything until after it. So they take effect at the
  * commit, in the order of the queue, and nobody can tell that a value was skipped. The database could tell, which {@code SkipGuard} rules
  * out. No call that the commit covers may load, because the row is already ahead of it.
+ *
+ * <p>A resilient client's attempts join too. The row judges the last one, records the last few ids, and tells which deadlines it would have
+ * accepted. The other attempts are judged by that in their turns (docs/internals/attempts.md).
  *
  * <p>One thread uses a run at a time.
  */
@@ -117,16 +119,19 @@ final class Run {
         return true;
     }
 
-    /** An attempt is not ordinary, because its row has to judge its deadline and remember its id. */
+    /** A member that has passed an attempt on repeats it if this one dies, and the row remembers only a few of a run's ids. */
     private boolean isOrdinary(State call) {
-        if (call.getNewValue() instanceof Data value
-                && (value.getType() == AttemptEnvelope.TYPE_ID || value.totalSize() > MOST_BYTES / 2)) {
+        MapOperation operation = call.getOperation();
+        if (QueuedCall.isAttempt(call) && !(operation instanceof SetOperation && operation.executedLocally())) {
+            return false;
+        }
+        if (call.getNewValue() instanceof Data value && value.totalSize() > MOST_BYTES / 2) {
             return false;
         }
         return !call.isEntryProcessorOffloadable()
                 && !nestedCalls.areExpectedOf(call.getEntryProcessor())
                 && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call)
-                && !core.member().engine().getOperationService().isCallTimedOut(call.getOperation());
+                && !core.member().engine().getOperationService().isCallTimedOut(operation);
     }
 
     private QueuedCall callOf(MapOperation admitted) {

@@ -4,6 +4,7 @@ import com.hazelcast.internal.serialization.Data;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
@@ -12,6 +13,9 @@ import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.store.GridMapStore;
+import io.throughline.mapstore.store.Refusals;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,10 @@ final class RunRow {
 
     private final GridMapStore store;
     private final Data key;
+
+    /** The newest comes first. Either all writes of a row are attempts, or none is. */
+    private final List<Attempt> attempts = new ArrayList<>();
+
     private @Nullable Data value;
     private @Nullable QueuedCall lastWriter;
     private @Nullable PendingWrite write;
@@ -78,19 +86,52 @@ final class RunRow {
      * Checks a value as a store would, and makes it the latest. A refusal leaves the row unchanged.
      *
      * @param given null removes the entry
+     * @return the attempt, if the value came in an envelope
      */
-    void change(QueuedCall writer, @Nullable Object given, StoreArguments arguments) {
+    @Nullable
+    Attempt change(QueuedCall writer, @Nullable Object given, StoreArguments arguments, Refusals refusals) {
         Object object = given == null ? null : arguments.value(given);
         PendingWrite checked = store.check(arguments.key(key), object);
+        Attempt attempt = checked.row().attempt();
+        if (attempt != null) {
+            add(attempt, checked, refusals);
+        }
         value = object == null ? null : arguments.service().toData(Serialization.forHazelcast(object));
         write = checked;
         lastWriter = writer;
         writes++;
         unsent = true;
+        return attempt;
+    }
+
+    /** The row could not tell a second copy in the same write from the first. Its client asks the shard instead. */
+    private void add(Attempt attempt, PendingWrite checked, Refusals refusals) {
+        for (Attempt earlier : attempts) {
+            if (earlier.id() == attempt.id()) {
+                throw refusals.answer(checked.row()
+                        .address()
+                        .operation(Verb.PUT)
+                        .unknown(
+                                ErrorCode.ATTEMPT_OVERTAKEN,
+                                "an earlier copy of it is being written",
+                                "The resilient client asks the shard then.",
+                                null));
+            }
+        }
+        attempts.add(0, attempt);
+    }
+
+    /** Returns why the written row would not have taken this attempt by itself, or null. */
+    @Nullable
+    ThroughlineException rejectionOf(@Nullable Attempt attempt) {
+        return attempt == null || !written ? null : write().rejectionOf(attempt);
     }
 
     void submit(ShardLanes lanes, boolean waitsForRoom) {
         unsent = false;
+        if (attempts.size() > 1 && write().row().overwritten().isEmpty()) {
+            write = write().overwriting(List.copyOf(attempts.subList(1, attempts.size())));
+        }
         if (writes > 1) {
             write().skipsValues();
         }
@@ -115,14 +156,23 @@ final class RunRow {
             written = true;
         } catch (BeginAgainException needsSideLane) {
             beginAgain();
-        } catch (UnknownOutcomeException unknown) {
-            failure = unknown;
-            evict();
-        } catch (ThroughlineException refused) {
-            // PostgreSQL has judged only the last value. Any other cause, such as a lock or an outage, holds for all of
-            // them.
-            failure = writes > 1 && refused.code() == ErrorCode.DATABASE_REFUSED ? null : refused;
+        } catch (ThroughlineException failed) {
+            failure = writes > 1 && concernsOnlyLastWrite(failed) ? null : failed;
+            if (failure instanceof UnknownOutcomeException) {
+                evict();
+            }
         }
+    }
+
+    /**
+     * PostgreSQL has judged only the last value and the last attempt. Any other cause, such as a lock or an outage, holds for all writes.
+     * So may lateness, because the client of a late attempt goes to the shard. A row that has taken an overwritten attempt before reports
+     * the last one as too far ahead.
+     */
+    private static boolean concernsOnlyLastWrite(ThroughlineException failure) {
+        return failure.code() == ErrorCode.ATTEMPT_REPEATED
+                || failure.code() == ErrorCode.CLOCK_SKEW
+                || (failure.code() == ErrorCode.DATABASE_REFUSED && !(failure instanceof UnknownOutcomeException));
     }
 
     private void beginAgain() {

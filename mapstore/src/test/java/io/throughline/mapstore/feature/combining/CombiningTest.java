@@ -12,6 +12,12 @@ import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.direct.DirectGrid;
+import io.throughline.mapstore.direct.DirectOperation;
+import io.throughline.mapstore.direct.Sending;
+import io.throughline.mapstore.direct.SentAttempt;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -23,6 +29,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -74,6 +82,7 @@ class CombiningTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private EmbeddedGrid grid;
     private HazelcastInstance client;
+    private DirectGrid direct;
     private HazelcastInstance owner;
     private IMap<String, String> kv;
     private String key;
@@ -83,6 +92,7 @@ class CombiningTest {
     void start(GridDatabase database) {
         grid = EmbeddedGrid.start(database, 2, yaml -> yaml + "write: {timeout: 60s}\n");
         client = grid.newClient();
+        direct = DirectGrid.open(database.config(), new SimpleMeterRegistry());
         kv = client.getMap("kv");
         kv.get("assigns the partitions");
         grid.awaitSafe();
@@ -90,6 +100,7 @@ class CombiningTest {
 
     @AfterAll
     void stop() {
+        direct.close();
         client.shutdown();
         grid.close();
     }
@@ -304,6 +315,164 @@ class CombiningTest {
         assertThat(kv.getEntryView(key).getExpirationTime()).isLessThanOrEqualTo(held.get() + 60_000);
     }
 
+    @Test
+    void a_hundred_attempts_share_a_commit_and_none_of_their_fallbacks_writes_again_or_ends_as_unknown() {
+        UUID listener = listen();
+        List<Put> puts = IntStream.range(0, 100).mapToObj(n -> attempt("v" + n)).toList();
+        double before = grid.combinedWrites();
+        queued(() -> onceOld(puts.stream().map(this::send).toList()));
+
+        assertThat(answers()).containsOnly("null");
+        assertThat(grid.combinedWrites() - before).isGreaterThanOrEqualTo(80);
+        assertThat(row(key)).isEqualTo("v99");
+        grid.members()
+                .forEach(member -> assertThat(Partitions.inMemory(member, key)).isEqualTo("v99"));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(events).hasSize(100));
+        assertThat(events).startsWith("x>v0", "v0>v1").endsWith("v98>v99");
+        kv.removeEntryListener(listener);
+
+        kv.set(key, "later");
+        assertThat(puts).allMatch(Put::fallBack);
+        assertThat(row(key)).isEqualTo("later");
+    }
+
+    @Test
+    void an_attempt_that_has_only_just_arrived_is_not_overwritten() {
+        double before = grid.combinedWrites();
+        queued(() -> {
+            List<CompletionStage<?>> sent = List.of(send(attempt("a")), send(attempt("b")), send(attempt("c")));
+            Partitions.awaitOperations(owner, key, 4);
+            long future = System.currentTimeMillis() + PATIENCE.toMillis();
+            Partitions.onPartitionThread(owner, key, store -> {
+                store.getOffloadedOperations()
+                        .forEach(operation -> OperationAccessor.setInvocationTime(operation, future));
+                return true;
+            });
+            return sent;
+        });
+
+        assertThat(answers()).containsOnly("null");
+        assertThat(grid.combinedWrites()).isEqualTo(before);
+    }
+
+    @Test
+    void attempts_that_the_row_would_reject_show_nothing_and_the_others_of_their_run_are_written() {
+        UUID listener = listen();
+        Put givenUp = attempt("given up", Duration.ofSeconds(10));
+        Put expired = attempt("expired", Duration.ofSeconds(-1));
+        Put ahead = attempt("ahead", Duration.ofHours(1));
+        assertThat(givenUp.fallBack()).isTrue();
+        Put first = attempt("a");
+        // The row forgets the fallback, so only its seal keeps that attempt out.
+        sql("UPDATE kv.entries SET attempts = NULL WHERE key = '" + key + "'");
+        queued(() -> onceOld(List.of(
+                send(first),
+                send(givenUp),
+                kv.getAsync(key),
+                send(expired),
+                send(first),
+                send(ahead),
+                send(attempt("b")))));
+
+        String late = "[REFUSED ATTEMPT_OVERTAKEN]";
+        assertThat(answers())
+                .usingElementComparator(Comparator.comparing(answer -> answer.equals("a") ? "b" : answer))
+                .containsExactly(
+                        "null", late, "b", late, "[UNKNOWN ATTEMPT_OVERTAKEN]", "[REFUSED CLOCK_SKEW]", "null");
+        assertThat(row(key)).isEqualTo("b");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(events).containsExactly("x>a", "a>b"));
+        kv.removeEntryListener(listener);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_attempt_that_the_row_has_taken_before_is_not_shown_again_and_speaks_for_no_other(boolean comesLast) {
+        Put repeated = attempt("repeated");
+        send(repeated).toCompletableFuture().join();
+        Put fresh = attempt("fresh");
+        queued(() -> onceOld((comesLast ? Stream.of(fresh, repeated) : Stream.of(repeated, fresh))
+                .map(this::send)
+                .toList()));
+
+        assertThat(answers().get(comesLast ? 1 : 0)).isEqualTo("[UNKNOWN ATTEMPT_REPEATED]");
+        assertThat(answers().get(comesLast ? 0 : 1)).isEqualTo("null");
+        assertThat(row(key)).isEqualTo("fresh");
+    }
+
+    @Test
+    void a_plain_write_behind_an_attempt_does_not_keep_the_row_from_recording_it() {
+        Put put = attempt("attempt");
+        queued(() -> onceOld(List.of(send(put), set(key, "plain"), append("!"))));
+
+        assertThat(answers()).containsExactly("null", "null", "plain");
+        assertThat(put.fallBack()).isTrue();
+        assertThat(row(key)).isEqualTo("plain!");
+    }
+
+    @Test
+    void no_attempt_is_repeated_when_the_partition_moves_after_the_commit() throws SQLException {
+        PartitionStateManager partitions = ((InternalPartitionServiceImpl)
+                        Partitions.engine(owner).getPartitionService())
+                .getPartitionStateManager();
+        int partition = Partitions.of(owner, key);
+        List<Put> puts = IntStream.range(0, 6).mapToObj(n -> attempt("v" + n)).toList();
+        CompletableFuture<Void> moving = new CompletableFuture<>();
+        UUID member = owner.getLocalEndpoint().getUuid();
+        double before = grid.combinedWrites();
+        // A locked row would refuse the attempts, so the commit waits for the member's own row instead.
+        try (Connection holder = grid.database().connect(SHARD);
+                Statement lock = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            lock.execute("SELECT FROM throughline.writer WHERE member = '" + member + "' FOR UPDATE");
+            queued(() -> onceOld(puts.stream().map(this::send).toList()));
+            Partitions.awaitOperations(owner, key, puts.size());
+            // The gate has left the queue. After one more look, the partition thread has handed the run to its lane.
+            Partitions.awaitOperations(owner, key, puts.size());
+            Partitions.engine(owner).getOperationService().execute(new PartitionTask(partition, () -> {
+                moving.complete(null);
+                await().atMost(PATIENCE).until(() -> grid.combinedWrites() > before);
+                partitions.trySetMigratingFlag(partition);
+            }));
+            moving.join();
+        }
+        Partitions.awaitOperations(owner, key, 0);
+        partitions.clearMigratingFlag(partition);
+
+        assertThat(answers()).containsOnly("[UNKNOWN PARTITION_MOVED]");
+        assertThat(puts).allMatch(Put::fallBack);
+        await().atMost(PATIENCE).until(() -> "v5".equals(kv.get(key)));
+    }
+
+    /** A resilient client's put. */
+    private record Put(DirectOperation operation, SentAttempt attempt, String value) {
+
+        boolean fallBack() {
+            return operation.run(attempt, new Sending(PATIENCE)).applied();
+        }
+    }
+
+    private Put attempt(String value) {
+        return attempt(value, PATIENCE);
+    }
+
+    private Put attempt(String value, Duration timeout) {
+        DirectOperation put = direct.map("kv", String.class).put(key, value);
+        return new Put(put, put.attempt(timeout), value);
+    }
+
+    private CompletableFuture<?> send(Put put) {
+        return client.getMap("kv")
+                .setAsync(key, new AttemptEnvelope(put.attempt().attempt(), put.value()), 1, TimeUnit.MINUTES)
+                .toCompletableFuture();
+    }
+
+    /** Returns when the calls have waited for long enough that a run may overwrite them. */
+    private List<CompletionStage<?>> onceOld(List<? extends CompletionStage<?>> sent) {
+        kv.isLocked(key);
+        await().pollDelay(Duration.ofMillis(150)).until(() -> true);
+        return List.copyOf(sent);
+    }
+
     private CompletionStage<?> set(String target, String value) {
         return kv.setAsync(target, value);
     }
@@ -320,6 +489,7 @@ class CombiningTest {
     }
 
     private UUID listen() {
+        events.clear();
         return kv.addEntryListener(
                 (EntryUpdatedListener<String, String>)
                         event -> events.add(event.getOldValue() + ">" + event.getValue()),

@@ -2,6 +2,7 @@ package io.throughline.torture.model.combining;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.torture.model.Model;
 import io.throughline.torture.model.Property;
 import io.throughline.torture.model.Search;
 import io.throughline.torture.model.Search.Found;
@@ -10,6 +11,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,9 +46,27 @@ class CombiningModelTest {
         assertThat(found.broken()).containsExactly(missing.protects());
     }
 
+    @Test
+    void attempts_that_share_a_commit_keep_their_promises() {
+        int puts = FEWEST_CALLS + Integer.getInteger("throughline.model.depth", 1);
+        Found found = search(new AttemptsModel(puts, Set.of(), EnumSet.allOf(Property.class)));
+        assertThat(found.broken()).as(() -> Story.of(found)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void without_a_rule_for_attempts_a_promise_breaks(AttemptMechanism missing) {
+        Found found = search(new AttemptsModel(FEWEST_CALLS + 1, Set.of(missing), Set.of(missing.protects())));
+        assertThat(found.broken()).containsExactly(missing.protects());
+    }
+
     private static Found search(Design design, Set<Property> promises) {
-        Found found = new Search<>(new CombiningModel(design, promises)).run();
-        System.out.printf("%n%s: %,d states%n%s", design, found.states(), Story.of(found));
+        return search(new CombiningModel(design, promises));
+    }
+
+    private static <S> Found search(Model<S> model) {
+        Found found = new Search<>(model).run();
+        System.out.printf("%n%s: %,d states%n%s", model, found.states(), Story.of(found));
         return found;
     }
 }
