@@ -8,6 +8,8 @@ import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.spi.impl.sequence.CallIdSequence;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -18,6 +20,7 @@ import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,6 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The evictions after direct writes, which share one message for each member. */
 @ExtendWith(SharedShards.class)
@@ -261,9 +266,7 @@ class MemberEvictionsTest {
         CompletableFuture<Void> resumed = new CompletableFuture<>();
         List<CompletableFuture<Void>> told;
         try {
-            var operations = Partitions.engine(owner).getOperationService();
-            IntStream.range(0, operations.getPartitionThreadCount())
-                    .forEach(thread -> operations.execute(new PartitionTask(thread, resumed::join)));
+            freezeOwnerUntil(resumed);
             told = evict(keys);
 
             assertThat(told.stream().filter(eviction -> !eviction.isDone())).hasSize(Invalidations.MOST);
@@ -277,6 +280,43 @@ class MemberEvictionsTest {
         }
         awaitAll(told);
         assertThat(messagesOf(client) - before).isLessThan(keys.size() / 50);
+    }
+
+    private void freezeOwnerUntil(CompletableFuture<Void> resumed) {
+        var operations = Partitions.engine(owner).getOperationService();
+        IntStream.range(0, operations.getPartitionThreadCount())
+                .forEach(thread -> operations.execute(new PartitionTask(thread, resumed::join)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv", "plain"})
+    void no_message_joins_an_eviction_that_has_run_and_waits_for_a_backup(String name) {
+        String key = newKeysOf(other, 1).get(0);
+        IMap<String, String> map = client.getMap(name);
+        map.set(key, "row");
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        try {
+            freezeOwnerUntil(resumed);
+            for (int round = 0; round < 2; round++) {
+                assertThat(map.get(key)).isEqualTo("row");
+                awaitAll(List.of(invalidations.of(name, key)));
+
+                MapServiceContext maps = Partitions.engine(other)
+                        .<MapService>getService(MapService.SERVICE_NAME)
+                        .getMapServiceContext();
+                boolean held = Partitions.onPartitionThread(
+                        other,
+                        key,
+                        kv -> maps.getRecordStore(kv.getPartitionId(), name).getRecord(maps.toData(key)) != null);
+                assertThat(held).isFalse();
+            }
+            // Otherwise the evictions were answered only when Hazelcast gave the backup up.
+            assertThat(Partitions.engine(other).getOperationService().getInvocationRegistry())
+                    .filteredOn(invocation -> invocation.op instanceof WatchedEviction)
+                    .hasSizeGreaterThanOrEqualTo(2);
+        } finally {
+            resumed.complete(null);
+        }
     }
 
     @Test

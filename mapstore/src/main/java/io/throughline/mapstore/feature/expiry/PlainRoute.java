@@ -28,6 +28,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.TimeToLive;
@@ -154,6 +155,9 @@ final class PlainRoute {
 
     private static void dropOutdatedCopy(State state) {
         dropCopy(state);
+        if (state.getOperation() instanceof WatchedEviction watched) {
+            watched.copyDropped();
+        }
         records(state).rowsChanged(List.of(state.getKey()));
     }
 

@@ -15,6 +15,7 @@ import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
 import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -136,7 +137,7 @@ public final class MemberEvictions implements ClientMessages.Link {
     }
 
     /** Hazelcast's eviction, together with the answers that wait for it. */
-    private final class Eviction extends EvictOperation {
+    private final class Eviction extends EvictOperation implements WatchedEviction {
 
         private final MapKey entry;
         private final List<Waiter> waiters = new ArrayList<>(1);
@@ -171,15 +172,16 @@ public final class MemberEvictions implements ClientMessages.Link {
             return waiters.add(waiter);
         }
 
-        /** The thread that runs this is also the only one that joins. */
         @Override
         protected void runInternal() {
-            notRunYet.remove(entry, this);
             super.runInternal();
-            awaitsOnlyBackups();
+            copyDropped();
         }
 
-        private synchronized void awaitsOnlyBackups() {
+        /** The thread that calls this is also the only one that joins. */
+        @Override
+        public synchronized void copyDropped() {
+            notRunYet.remove(entry, this);
             waiters.forEach(waiter -> waiter.answer().awaitsOnlyBackups(waiter.index()));
         }
 
