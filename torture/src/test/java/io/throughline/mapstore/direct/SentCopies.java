@@ -10,6 +10,7 @@ import io.throughline.mapstore.table.DirectWrite.Kind;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * {@link Copies} as a value, and what {@link Verdict} says, for the model of the protocol: both are the client's own code.
@@ -68,7 +69,13 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
 
     /** After one more was sent; {@link #latest} is its deadline. */
     public SentCopies next(long now) {
+        return next(now, List.of());
+    }
+
+    /** As {@link #next(long)}, for a copy that also stands for these skipped writes. */
+    public SentCopies next(long now, List<SentCopies> skipped) {
         Copies copies = copies();
+        skipped.forEach(other -> copies.outlast(other.copies()));
         long deadline = copies.next(now);
         return of(copies, deadline);
     }
