@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedGets<V> {
 
     /** So few gets would save less by sharing than they would lose by waiting. */
-    static final int ALONE = 4;
+    static final int ALONE = 8;
 
     /** Memory answers at once, unless a partition thread is stuck. The keys of the other threads then wait this long. */
     private static final Duration MEMBER_PATIENCE = Duration.ofMillis(20);
@@ -102,14 +102,23 @@ final class SharedGets<V> {
             if (now - pausedUntilNanos < 0) {
                 return singleGet.start(read, Duration.ZERO);
             }
-            Get<V> get = new Get<>(read, MemberReader.callerId(), now, new CompletableFuture<>());
             if (goesAlone()) {
-                Stages.whenDone(get.result(), (reading, failure) -> endedAlone());
-                getSingly(get, Duration.ZERO);
-            } else {
-                send(join(get));
+                return startAlone(read);
             }
+            Get<V> get = new Get<>(read, MemberReader.callerId(), now, new CompletableFuture<>());
+            send(join(get));
             return get.result();
+        }
+
+        private CompletableFuture<Reading<V>> startAlone(DirectRead read) {
+            try {
+                CompletableFuture<Reading<V>> result = singleGet.start(read, Duration.ZERO);
+                Stages.whenDone(result, (reading, failure) -> endedAlone());
+                return result;
+            } catch (RuntimeException notBegun) {
+                endedAlone();
+                throw notBegun;
+            }
         }
 
         private synchronized boolean goesAlone() {
