@@ -54,6 +54,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 + evidence.rows().nodes().size() + " nodes compared.");
         new TreeMap<>(evidence.failures()).forEach((code, count) -> remarks.add("  " + count + " × " + code));
         remarks.add(evidence.combined() + " writes were combined with the store of another operation.");
+        remarks.add(evidence.sharedCommits() + " direct writes of Java clients shared the commit of another.");
         if (evidence.moves() != null) {
             remarks.add(evidence.moves().sentences());
         }
@@ -82,6 +83,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
         json.put("operations", evidence.operations().size())
                 .put("direct", evidence.direct().cardinality())
                 .put("combined", evidence.combined())
+                .put("sharedCommits", evidence.sharedCommits())
                 .put("nodesRead", evidence.rows().nodes().size())
                 .put("folder", exitCode() == ExitCode.DONE ? "" : folder.toString());
         ObjectNode failures = json.putObject("failures");

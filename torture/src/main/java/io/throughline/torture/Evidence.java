@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param denials what a secure grid has denied to users who have the rights
  * @param feed the members' counters in a run with {@code --keep-for}; all zero in other runs
  * @param combined how many writes were covered by the store of another operation, without those on the embedded member
+ * @param sharedCommits how many direct writes of the resilient Java clients were stored by the commit of another
  * @param moves null in a run without {@code --moves}
  */
 record Evidence(
@@ -45,6 +46,7 @@ record Evidence(
         List<String> denials,
         FeedCounts feed,
         long combined,
+        long sharedCommits,
         ClusterChanges changes,
         @Nullable MoveCounts moves) {
 

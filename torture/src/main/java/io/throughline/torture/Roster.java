@@ -6,7 +6,6 @@ import com.hazelcast.client.config.YamlClientConfigBuilder;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.spi.properties.ClusterProperty;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
 import io.throughline.mapstore.NearCaches;
@@ -43,13 +42,15 @@ final class Roster {
     private final TortureGrid grid;
     private final RunClock clock;
     private final Children children;
+    private final SharedCommits sharedCommits;
     private final AtomicInteger numbers = new AtomicInteger();
     private final Set<Integer> nearCached = new ConcurrentSkipListSet<>();
 
-    Roster(TortureGrid grid, RunClock clock, Children children) {
+    Roster(TortureGrid grid, RunClock clock, Children children, SharedCommits sharedCommits) {
         this.grid = grid;
         this.clock = clock;
         this.children = children;
+        this.sharedCommits = sharedCommits;
     }
 
     /** @param nearCache only for a kind in {@link TorturePlan#NEAR_CACHING} */
@@ -121,7 +122,7 @@ final class Roster {
     private Seat resilient(boolean nearCache) {
         HazelcastInstance client = connect(config(TortureUser.RESILIENT), nearCache);
         ResilientGrid resilient =
-                ResilientGrid.open(client, grid.local().directory().throughlineYaml(), new SimpleMeterRegistry());
+                ResilientGrid.open(client, grid.local().directory().throughlineYaml(), sharedCommits.newRegistry());
         return Seat.of(new LocalClient(
                 nextNumber(nearCache),
                 ClientKind.RESILIENT,

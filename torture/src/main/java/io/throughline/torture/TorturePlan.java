@@ -51,6 +51,9 @@ record TorturePlan(
 
     private static final Duration LONGEST_BURST_PAUSE = Duration.ofMillis(125);
 
+    /** Each direct write also costs an eviction, and its key is then read from the shard. */
+    private static final Duration LONGEST_RESILIENT_BURST_PAUSE = Duration.ofMillis(250);
+
     /** The kinds of client that can have a Near Cache. */
     static final Set<ClientKind> NEAR_CACHING = Set.of(ClientKind.PLAIN, ClientKind.RESILIENT, ClientKind.EMBEDDED);
 
@@ -67,21 +70,23 @@ record TorturePlan(
     Worker.Job job(int index, int thread) {
         ClientKind kind = clients.get(index);
         return new Worker.Job(
-                Workload.of(kind).stream().filter(keys::contains).toList(),
+                Workload.of(kind).stream()
+                        .filter(workload -> keys.contains(workload) && !workload.hasOnlyBurstsOf(kind))
+                        .toList(),
                 ttl,
                 kind == ClientKind.SQL ? SQL_PAUSE : pause,
                 faults.isEmpty(),
                 thread == 0 && hasNearCache(index));
     }
 
-    /** What one more thread of this client does, if it sends bursts. It does nothing else, so that a fault meets writes that are being combined. */
+    /** What one more thread of this client does, if it sends bursts. It does nothing else, so that a fault meets writes that share a commit. */
     Optional<Worker.Job> burstJob(ClientKind kind) {
+        Duration longest = kind == ClientKind.RESILIENT ? LONGEST_RESILIENT_BURST_PAUSE : LONGEST_BURST_PAUSE;
         List<Workload> hot =
                 keys.stream().filter(workload -> workload.hasBurstsOf(kind)).toList();
         return hot.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Worker.Job(hot, ttl, Collections.min(List.of(pause, LONGEST_BURST_PAUSE)), false, false));
+                : Optional.of(new Worker.Job(hot, ttl, Collections.min(List.of(pause, longest)), false, false));
     }
 
     /** Whether the client at this index has a Near Cache. Only the first of a kind has one, so that the others are checked strictly. */

@@ -55,6 +55,7 @@ final class TortureRun {
     private final BooleanSupplier stopped;
     private final KeyTable keys;
     private final Recorder recorder = new Recorder();
+    private final SharedCommits sharedCommits = new SharedCommits();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Crew crew = new Crew(ANSWERED_WITHIN);
 
@@ -82,7 +83,7 @@ final class TortureRun {
         RunClock clock = RunClock.begin();
         ValueTexts values = ValueTexts.of(plan.formats().values(), plan.clients());
         Roster roster = new Roster(
-                grid, clock, new Children(plan.python(), plan.folder().path(), values));
+                grid, clock, new Children(plan.python(), plan.folder().path(), values), sharedCommits);
         try (MetricsWatch metrics = new MetricsWatch(grid);
                 InterceptorClient interceptor = roster.openInterceptorClient();
                 Moves moves = new Moves(
@@ -134,6 +135,7 @@ final class TortureRun {
                     recorder.denials(metrics.denied()),
                     plan.keepFor() ? metrics.feed() : FeedCounts.NONE,
                     metrics.combined(),
+                    sharedCommits.writes(),
                     changes,
                     plan.moves() ? moves.counts() : null);
         } finally {
@@ -176,6 +178,7 @@ final class TortureRun {
             for (int thread = 0; thread < Worker.THREADS; thread++) {
                 jobs.add(plan.job(index, thread));
             }
+            jobs.removeIf(job -> job.workloads().isEmpty());
             plan.burstJob(kind).ifPresent(jobs::add);
             for (int thread = 0; thread < jobs.size(); thread++) {
                 long seed = plan.seed() * 1_000 + (index + 1) * 10L + thread;
@@ -205,8 +208,8 @@ final class TortureRun {
         while (System.nanoTime() - deadline < 0 && !stopped.getAsBoolean() && goesOn.getAsBoolean()) {
             if (System.nanoTime() - next > 0) {
                 next += TimeUnit.SECONDS.toNanos(SAY_EVERY_SECONDS);
-                say.accept(
-                        seconds(clock) + recorder.count() + " operations, " + metrics.combined() + " writes combined");
+                say.accept(seconds(clock) + recorder.count() + " operations, " + metrics.combined()
+                        + " writes combined, " + sharedCommits.writes() + " direct writes shared a commit");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One thread of one client. It takes turns at keys that no other thread of this client uses, because a resilient client runs one
- * operation at a time on a key. Only the groups of keys, which plain clients use, are shared by all threads.
+ * operation or one burst at a time on a key. Only the groups of keys, which plain clients use, are shared by all threads.
  */
 final class Worker implements Runnable {
 
@@ -52,7 +52,7 @@ final class Worker implements Runnable {
     private int writes;
     private volatile String asked = "";
 
-    /** @param thread below {@link #THREADS}, unless it uses only hot keys */
+    /** @param thread below {@link #THREADS}, unless it only sends bursts */
     Worker(Seat seat, Job job, int thread, long seed, Recorder recorder, RunClock clock, CountDownLatch stopped) {
         this.seat = seat;
         this.thread = thread;

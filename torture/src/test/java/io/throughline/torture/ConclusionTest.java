@@ -64,6 +64,7 @@ final class ConclusionTest {
                 denials,
                 feed,
                 0,
+                0,
                 new ClusterChanges(),
                 moves);
         return new Conclusion(

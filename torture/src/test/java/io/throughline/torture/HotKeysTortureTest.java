@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The torture with a fault that every build runs. A member is killed while writes are combined, and partitions move to its successor. */
+/** The torture with a fault that every build runs. A member is killed while writes are combined and fallbacks share commits, and partitions move to its successor. */
 @Tag("faults")
 final class HotKeysTortureTest {
 
@@ -20,10 +20,11 @@ final class HotKeysTortureTest {
                 "--key-format=text",
                 "--value-format=text",
                 "--clients=java,java,resilient",
-                "--keys=hot,hot-count,bulk-direct");
+                "--keys=hot,hot-count,bulk-direct,burst,table-burst");
 
         assertThat(report.path("faults")).hasSize(1);
         assertThat(report.path("combined").longValue()).isPositive();
+        assertThat(report.path("sharedCommits").longValue()).isPositive();
         assertThat(report.path("nodesRead").intValue()).isEqualTo(6);
     }
 }

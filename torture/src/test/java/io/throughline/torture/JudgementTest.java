@@ -61,6 +61,7 @@ final class JudgementTest {
                         List.of(),
                         FeedCounts.NONE,
                         0,
+                        0,
                         new ClusterChanges(),
                         null),
                 keepFor);

@@ -18,7 +18,7 @@ final class NearCachedReads {
     /** Whether a Near Cache may have answered this operation's read. A get under a lock is a get like any other. */
     static boolean includes(Operation operation, Circumstances circumstances) {
         Call call = operation.call();
-        boolean gets = (call == Call.SINGLE && operation.action() instanceof Action.Get)
+        boolean gets = ((call == Call.SINGLE || call == Call.PIPELINED) && operation.action() instanceof Action.Get)
                 || call == Call.GET_ALL
                 || call == Call.LOCK
                 || call == Call.TRY_LOCK;

@@ -28,7 +28,7 @@ final class Obligations {
     private final boolean countedBySql;
 
     private final List<Obligation> obligations = new ArrayList<>();
-    private final Map<Integer, Integer> lastOfClient = new HashMap<>();
+    private final Map<Integer, OwnOrder> orderOfClient = new HashMap<>();
     private final Map<Integer, CacheWrites> writesOfClient = new HashMap<>();
     private int nextId;
 
@@ -90,11 +90,12 @@ final class Obligations {
     /** With what comes before it beyond what the times of its steps say. */
     private Obligation ordered(Obligation obligation, CacheWrites cacheWrites) {
         Operation operation = obligation.operation();
+        orderOf(operation).advanceTo(operation);
         List<Step> steps = obligation.steps().stream()
                 .map(step -> step.from() < operation.invoked() ? after(step, operation, cacheWrites) : step)
                 .toList();
         if (operation.outcome() == AnswerKind.OK && steps.stream().anyMatch(Step::mandatory)) {
-            lastOfClient.put(operation.client(), lastMandatory(steps).id());
+            orderOf(operation).add(lastMandatory(steps).id());
         }
         return new Obligation(operation, steps);
     }
@@ -118,8 +119,11 @@ final class Obligations {
                     : List.of();
         }
         // Without a Near Cache, a resilient client never goes back behind what it wrote or read itself.
-        Integer last = DirectWrites.isResilient(operation) ? lastOfClient.get(operation.client()) : null;
-        return last == null ? List.of() : List.of(last);
+        return DirectWrites.isResilient(operation) ? orderOf(operation).before() : List.of();
+    }
+
+    private OwnOrder orderOf(Operation operation) {
+        return orderOfClient.computeIfAbsent(operation.client(), client -> new OwnOrder());
     }
 
     private CacheWrites droppingCopies(int client) {

@@ -36,21 +36,25 @@ public record CallsByMap(
 
     @Override
     public Done call(Request request) {
-        return switch (request.map()) {
-            case KV -> kv.call(request);
-            case TIMED -> timed.call(request);
-            case ORDERS -> orders.call(request);
-            case CARTS -> carts.call(request);
-            case MASKED -> masked.call(request);
-            case PLAIN -> plain.call(request);
-            case HOT -> hot.call(request);
-            case DESTROYED -> destroyed.get().call(request);
+        return of(request.map()).call(request);
+    }
+
+    private GridCalls of(MapName map) {
+        return switch (map) {
+            case KV -> kv;
+            case TIMED -> timed;
+            case ORDERS -> orders;
+            case CARTS -> carts;
+            case MASKED -> masked;
+            case PLAIN -> plain;
+            case HOT -> hot;
+            case DESTROYED -> destroyed.get();
         };
     }
 
     @Override
     public Supplier<Done> send(Request request) {
-        return hot.send(request);
+        return of(request.map()).send(request);
     }
 
     @Override

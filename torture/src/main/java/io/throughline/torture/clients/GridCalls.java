@@ -18,7 +18,7 @@ public interface GridCalls {
 
     /** Sends a {@link io.throughline.torture.history.Call#PIPELINED} call, and returns what waits for its result. */
     default Supplier<Done> send(Request request) {
-        throw new UnsupportedOperationException("only the stock map sends bursts");
+        throw new UnsupportedOperationException("this client sends no bursts");
     }
 
     /** Whether a call that failed may have gone to the shard directly. */

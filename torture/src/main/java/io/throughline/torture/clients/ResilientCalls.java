@@ -13,6 +13,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The resilient map. It has no entry processors. */
 public final class ResilientCalls implements GridCalls {
@@ -53,6 +56,31 @@ public final class ResilientCalls implements GridCalls {
             return done(name, replace.answered(decision.applied()), decision.servedBy());
         }
         throw new IllegalArgumentException("the resilient map can't do " + asked);
+    }
+
+    @Override
+    public Supplier<Done> send(Request request) {
+        String name = request.key();
+        Object key = KeyTexts.key(name);
+        Action asked = request.action();
+        if (asked instanceof Action.Get) {
+            CompletionStage<Reading<Object>> get = map.getAsync(key);
+            return () -> {
+                Reading<Object> reading = join(get);
+                return done(name, new Action.Get(ValueTexts.text(reading.value())), reading.servedBy());
+            };
+        }
+        CompletionStage<ServedBy> write =
+                asked instanceof Action.Put put ? map.putAsync(key, values.value(put.value())) : map.removeAsync(key);
+        return () -> done(name, asked, join(write));
+    }
+
+    private static <T> T join(CompletionStage<T> sent) {
+        try {
+            return sent.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     private Done getAll(Request request) {

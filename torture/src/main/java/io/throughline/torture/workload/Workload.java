@@ -32,6 +32,13 @@ public enum Workload {
     /** Resilient clients only read the hot keys, so no write bypasses the cache and nothing excuses an old value. */
     HOT_REGISTER("hot", Circle.ALL, Turn.HOT_REGISTER, MapName.HOT),
     HOT_COUNTER("hot-count", Circle.ALL, Turn.HOT_COUNTER, MapName.HOT),
+    /**
+     * One thread of each resilient Java client sends {@link Bursts} to these keys, and all other clients make single calls. The map with the
+     * interceptor has none, because its calls wait for a stalled member and would stop the bursts just when puts fall back.
+     */
+    BURST("burst", Circle.ALL, Turn.UNCONDITIONAL),
+    TABLE_BURST("table-burst", Circle.ALL, Turn.UNCONDITIONAL, MapName.ORDERS),
+    PLAIN_BURST("plain-burst", Circle.ALL, Turn.UNCONDITIONAL, MapName.PLAIN),
     SUM("sum", Circle.CACHE, Turn.SUM),
     LOCKED("locked", Circle.CACHE, Turn.LOCKED),
     /** {@code StringPartitioningStrategy} chooses the partition by what follows the {@code @} in these keys. */
@@ -165,7 +172,12 @@ public enum Workload {
 
     /** Whether this kind of client sends bursts of pipelined calls to these keys. */
     public boolean hasBurstsOf(ClientKind kind) {
-        return map == MapName.HOT && Circle.CACHE.takes(kind);
+        return (map == MapName.HOT && Circle.CACHE.takes(kind)) || hasOnlyBurstsOf(kind);
+    }
+
+    /** Whether only this client's thread for bursts may use these keys, because the checker orders a resilient client's turns on a key. */
+    public boolean hasOnlyBurstsOf(ClientKind kind) {
+        return kind == ClientKind.RESILIENT && (this == BURST || this == TABLE_BURST || this == PLAIN_BURST);
     }
 
     /**
@@ -217,6 +229,10 @@ public enum Workload {
     }
 
     public void turn(ClientKind kind, Hands hands, String key, Random random, Supplier<String> fresh) {
+        if (hasOnlyBurstsOf(kind)) {
+            hands.pipeline(Bursts.draw(map, key, random, fresh));
+            return;
+        }
         Hands onMap = new Hands() {
             @Override
             public List<Operation> perform(Request request) {

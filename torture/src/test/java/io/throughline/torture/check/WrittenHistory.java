@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * r2 put b           5..20 unknown  a resilient client's, without an answer; or: refused
  * r2 put c          30..40 direct   it fell back
  * s4 put d          50..60 direct   the SQL client wrote it
+ * r2 put e          41..42 burst    one of several calls that began together
  * p1 get a           5..6           read "a"; a dash is an absent entry
  * p1 replace a b yes 7..8           replaced a by b; or: no
  * e3 inc 4           7..9 moved     an embedded member's increment that answered 4, while the partition moved
@@ -90,7 +91,7 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
                 id,
                 Integer.parseInt(matched.group(2)),
                 kind(matched.group(1)),
-                call(matched.group(3)),
+                flags.contains("burst") ? Call.PIPELINED : call(matched.group(3)),
                 KEY,
                 action(matched.group(3), matched.group(4).split(" +")),
                 Long.parseLong(matched.group(5)) * 1_000_000,
