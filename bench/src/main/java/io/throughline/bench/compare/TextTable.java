@@ -79,6 +79,9 @@ public final class TextTable {
                 outcome.share(Peer.NEAR, base, workload, inFlight, Measurement::perSecond)
                         .ifPresent(share ->
                                 add("The Near Cache reaches %s times the rate of %s", brackets(share), base.id()));
+                outcome.share(Peer.DIRECT, base, workload, inFlight, Measurement::perSecond)
+                        .ifPresent(share ->
+                                add("putAllDirect reaches %s times the rate of %s", brackets(share), base.id()));
             }
         }
         if (workload == Workload.ZIPF) {

@@ -121,7 +121,7 @@ final class Loader implements AutoCloseable {
     private AsyncMap resilient() {
         ResilientGrid resilient = ResilientGrid.open(client(), grid.file());
         open.add(0, resilient); // It must close before its Hazelcast client.
-        return new ResilientAsyncMap(resilient.map(setup.peer().map().name()));
+        return new ResilientAsyncMap(resilient.map(setup.peer().map().name()), setup.peer() == Peer.DIRECT);
     }
 
     private AsyncMap objects() {

@@ -8,8 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** Sends the load through the resilient map. A call counts whether the cache or the shard served it. */
-record ResilientAsyncMap(ResilientMap<String> map) implements AsyncMap {
+/**
+ * Sends the load through the resilient map. A call counts whether the cache or the shard served it.
+ *
+ * @param direct whether a putAll goes straight to the shards
+ */
+record ResilientAsyncMap(ResilientMap<String> map, boolean direct) implements AsyncMap {
 
     @Override
     public CompletionStage<?> put(String key, String value) {
@@ -28,7 +32,7 @@ record ResilientAsyncMap(ResilientMap<String> map) implements AsyncMap {
 
     @Override
     public CompletionStage<?> putAll(Map<String, String> entries) {
-        return map.putAllAsync(entries);
+        return direct ? map.putAllDirectAsync(entries) : map.putAllAsync(entries);
     }
 
     @Override

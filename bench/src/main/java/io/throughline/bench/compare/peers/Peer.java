@@ -21,6 +21,7 @@ import java.util.Optional;
 public enum Peer {
     THROUGHLINE("Throughline, as it ships", Grid.THROUGHLINE, Access.MAP),
     RESILIENT("Throughline through the resilient Java map", Grid.THROUGHLINE, Access.RESILIENT),
+    DIRECT("the resilient Java map's putAllDirect, which publishes no events", Grid.THROUGHLINE, Access.RESILIENT),
     BASELINE("another build of Throughline, whose jars --baseline names", Grid.THROUGHLINE, Access.MAP),
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
@@ -140,7 +141,9 @@ public enum Peer {
     }
 
     private String mapName() {
-        return this == OBJECTS || this == KEPT || this == NEAR || this == RESILIENT ? id() : PeerMember.MAP;
+        return this == OBJECTS || this == KEPT || this == NEAR || this == RESILIENT || this == DIRECT
+                ? id()
+                : PeerMember.MAP;
     }
 
     /** Returns the map and the table that it writes to. For a table of ten columns, this describes the view that the proof reads. */

@@ -52,6 +52,7 @@ public final class SharedShards implements AutoCloseable {
             .formatted(Peer.NEAR.map().name(), Peer.NEAR.map().maxValueBytes());
 
     private static final String RESILIENT_MAP = NEAR_MAP.replace(Peer.NEAR.id(), Peer.RESILIENT.id());
+    private static final String DIRECT_MAP = NEAR_MAP.replace(Peer.NEAR.id(), Peer.DIRECT.id());
 
     private final GridDirectory directory;
     private final LocalShards shards;
@@ -130,7 +131,7 @@ public final class SharedShards implements AutoCloseable {
         String objectsMap = "  " + objects.name() + ": {key-format: long, value-format: any, max-value-bytes: "
                 + objects.maxValueBytes() + "}\n";
         for (Path yaml : List.of(throughlineYaml(), files.migrationYaml())) {
-            String maps = withMap(Files.readString(yaml), objectsMap + NEAR_MAP + RESILIENT_MAP);
+            String maps = withMap(Files.readString(yaml), objectsMap + NEAR_MAP + RESILIENT_MAP + DIRECT_MAP);
             Files.writeString(yaml, maps + "partitions: " + partitions + "\n");
         }
         Files.writeString(files.migrationYaml(), withMap(Files.readString(files.migrationYaml()), KEPT_MAP));
