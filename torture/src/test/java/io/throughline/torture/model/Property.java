@@ -14,6 +14,8 @@ public enum Property {
     OWN_REFUSAL("no put is refused for the value of another call"),
     DECIDED("no fallback ends as unknown because a run has made its row forget it"),
     EVERY_VALUE_SEEN("a trigger sees every write that arrives after its creation"),
+    EVERY_BACKUP_AWAITED("no put returns while a backup holds an older value"),
+    NO_COPY_KEPT("a promoted backup never serves its copy"),
     ONE_SHARD_SERVES("two shards never serve the same partition"),
     SERVED_IN_THE_END("a shard serves the partition in the end, even if no mover takes another step"),
     NEVER_MOVED_BACK("the partition never returns to its first shard"),
