@@ -180,7 +180,7 @@ hazelcast:
     # the second line keeps that for the repair of copies, which would follow the first.
     hazelcast.partition.max.parallel.migrations: 2
     hazelcast.partition.max.parallel.replications: 10
-    # A put waits this long for a silent backup: at least one TTL.
+    # A call waits this long for a silent backup that cannot be excused: at least one TTL.
     hazelcast.operation.backup.timeout.millis: 5000
     # An expired entry stays in memory until it is swept. As Hazelcast comes, a sweep takes 12 of 271 partitions every 5 s
     # and a tenth of each: at 2,500 puts/s practically nothing was swept within 90 s (docs/operations/sizing.md). This sweeps

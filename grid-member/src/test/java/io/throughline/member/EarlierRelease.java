@@ -15,7 +15,8 @@ import javax.tools.ToolProvider;
 enum EarlierRelease {
     FIRST("6f123ea"),
     VERSION_0_1_0("25e2933"),
-    VERSION_0_2_0("d63f366");
+    VERSION_0_2_0("d63f366"),
+    VERSION_0_3_0("d2d19a36");
 
     /** Folders of the commit, and where their files are on a class path. */
     private static final List<String> SOURCES = List.of("mapstore/src/main/java", "grid-member/src/main/java");

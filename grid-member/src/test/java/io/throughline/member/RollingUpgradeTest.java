@@ -1,6 +1,7 @@
 package io.throughline.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -135,6 +137,45 @@ class RollingUpgradeTest {
         members.add(earlier);
         assertThat(earlier.exitCode()).succeedsWithin(READY_WITHIN).isEqualTo(69);
         assertThat(earlier.log()).content().contains("upgrade this program");
+    }
+
+    /** It would keep its copies after a promotion. Member 1 migrates the schema, on which member 3 then starts. */
+    @Test
+    @Tag("soak")
+    void a_frozen_backup_of_0_3_0_is_waited_for(@TempDir Path temporary) {
+        List<Path> version030 = EarlierRelease.VERSION_0_3_0.buildIn(temporary);
+        members.add(folder.member(2).classPath(version030).start().awaitJoined(READY_WITHIN));
+        members.add(0, folder.member(1).start().awaitJoined(READY_WITHIN));
+        members.add(folder.member(3).classPath(version030).start());
+        awaitReady();
+        HazelcastInstance client = client();
+        try {
+            IMap<String, String> kv = client.getMap("kv");
+            writeAndRead(kv);
+            String key = written.keySet().stream()
+                    .filter(each -> members.get(0)
+                            .address()
+                            .endsWith(":"
+                                    + client.getPartitionService()
+                                            .getPartition(each)
+                                            .getOwner()
+                                            .getAddress()
+                                            .getPort()))
+                    .findFirst()
+                    .orElseThrow();
+
+            members.get(2).pause();
+            CompletableFuture<Void> put = kv.setAsync(key, "waits").toCompletableFuture();
+            await().during(Duration.ofSeconds(2)).until(() -> !put.isDone());
+            members.get(2).resume();
+
+            assertThat(put).succeedsWithin(READY_WITHIN);
+            assertThat(beside.sql("shard-1", DATABASE)
+                            .count("SELECT count(*) FROM throughline.backup_claim WHERE excused"))
+                    .isZero();
+        } finally {
+            client.shutdown();
+        }
     }
 
     private ShardChanges.Plan enable() {

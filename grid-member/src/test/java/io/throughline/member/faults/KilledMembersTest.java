@@ -133,6 +133,8 @@ class KilledMembersTest {
                 IntStream.range(0, 200).mapToObj(i -> grid.freshKey()).toList();
         keys.forEach(key -> kv.set(key, "v", 5, TimeUnit.MINUTES));
         double loadsBefore = loadsOf(3);
+        // An excuse from an earlier test's stall would make member 3 drop its copies.
+        grid.shards().shards().forEach(shard -> grid.sql(shard.name()).update("DELETE FROM throughline.backup_claim"));
 
         grid.member(1).kill();
         grid.member(2).kill();

@@ -214,6 +214,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Limits the memory that entries, requests and answers take.",
             "Large values can fill the heap. Give members a heap that holds everything."),
+    EXCUSED_BACKUPS(
+            Kind.FEATURE,
+            LackedBy.BOTH,
+            "Answers writes without a backup that has stalled.",
+            "Writes wait 5 s for their backups on a stalled member, if that member or the key's owner lacks this patch."),
     REFRESH_AHEAD(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,

@@ -25,6 +25,7 @@ import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.correction.HeldBackups;
+import io.throughline.mapstore.hazelcast.hook.BackupHooks;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
@@ -50,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * member then loses an output thread, and they stop hearing each other. With {@code advanced-network} Hazelcast uses handlers that wait
  * properly, and this class uses them for every connection to another member.
  *
- * <p>The others are {@link HeldBackups}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
+ * <p>The others are {@link HeldBackups}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
  */
 public final class PatchedNode extends DefaultNodeContext {
 
@@ -94,6 +95,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
         private final WriteCoalescer coalescer;
         private final HeldBackups backups;
+        private final BackupHooks backupHooks = new BackupHooks();
         private final PatchStates states;
         private final @Nullable Transport transport;
         private final JoinAttempts joinAttempts;
@@ -148,6 +150,7 @@ public final class PatchedNode extends DefaultNodeContext {
             services.put(WriteCoalescer.SERVICE_NAME, coalescer);
             services.put(PatchStates.SERVICE_NAME, states);
             services.put(HeldBackups.SERVICE_NAME, backups);
+            services.put(BackupHooks.SERVICE_NAME, backupHooks);
             if (transport != null) {
                 services.put(Transport.SERVICE_NAME, transport);
             }
@@ -200,7 +203,7 @@ public final class PatchedNode extends DefaultNodeContext {
             Consumer<Packet> packets = !states.isSwitchedOff(Patch.INLINE_BACKUP_ACKS) && coalescing
                     ? new BackupAcks(node.getNodeEngine())
                     : node.getNodeEngine().getPacketDispatcher();
-            return new InboundHandler[] {new PacketDecoder(connection, backups.before(packets))};
+            return new InboundHandler[] {new PacketDecoder(connection, backups.before(backupHooks.before(packets)))};
         }
     }
 

@@ -114,6 +114,11 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
         return heap / 64;
     }
 
+    /** The backups that one member has not acknowledged. Beyond this, writes wait for that member even if it is excused. */
+    public long unacknowledgedBackups() {
+        return heap / 16;
+    }
+
     /** Answers that clients have not read yet. */
     public long answers() {
         return share(4);

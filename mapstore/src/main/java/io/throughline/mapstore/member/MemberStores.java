@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.feature.combining.Combining;
 import io.throughline.mapstore.feature.earlier.EarlierClients;
+import io.throughline.mapstore.feature.excuses.ExcusedBackups;
 import io.throughline.mapstore.feature.expiry.RowExpiry;
 import io.throughline.mapstore.feature.feed.ChangeFeeds;
 import io.throughline.mapstore.feature.heap.HeapGuard;
@@ -103,6 +104,7 @@ public final class MemberStores implements AutoCloseable {
                 loads,
                 new ReadableObjects(member),
                 new RowExpiry(core),
+                new ExcusedBackups(core),
                 new EarlierClients(core),
                 new Refreshing(member),
                 new Combining(core),
@@ -141,7 +143,8 @@ public final class MemberStores implements AutoCloseable {
                 partition -> {
                     core.queues().partitionGained(partition);
                     features.forEach(feature -> feature.beforeServing(partition));
-                });
+                },
+                partition -> features.forEach(feature -> feature.afterPromotion(partition)));
         shards.open();
         purge.start();
         features.forEach(Feature::start);

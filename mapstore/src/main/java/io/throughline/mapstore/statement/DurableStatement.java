@@ -13,6 +13,11 @@ public record DurableStatement(CommitGuard guard, String table) {
 
     /** Returns why the write is not durable, or nothing if it is. After an exception, the caller owes the connection a ROLLBACK. */
     public Optional<String> write(Connection connection, Sql row) throws SQLException {
+        return write(connection, row, Optional.empty());
+    }
+
+    /** @param ifUnchanged what to return if the last of the statements changes no row */
+    public Optional<String> write(Connection connection, Sql row, Optional<String> ifUnchanged) throws SQLException {
         Sql commit = WriterGuard.commit(guard);
         Sql sql = Sql.of(
                 "BEGIN",
@@ -27,9 +32,13 @@ public record DurableStatement(CommitGuard guard, String table) {
                 obstacle = Obstacle.valueOf(before.getString(1));
             }
             row.skipToLastResult(statement);
+            boolean unchanged = statement.getUpdateCount() == 0;
             commit.skipToLastResult(statement);
             if (guard.enforced() && obstacle != Obstacle.NONE) {
                 return Optional.of(obstacle.what());
+            }
+            if (unchanged && ifUnchanged.isPresent()) {
+                return ifUnchanged;
             }
             try (ResultSet after = statement.getResultSet()) {
                 boolean lost =

@@ -38,6 +38,9 @@ public interface Feature extends AutoCloseable {
     /** Called on the thread of a gained partition, when its entries have arrived and no operation has seen them yet. */
     default void beforeServing(int partition) {}
 
+    /** Called just after {@link #beforeServing}, if the partition's entries are this member's own backup copies. */
+    default void afterPromotion(int partition) {}
+
     /** Ends the background work. It may be called twice. */
     @Override
     default void close() {}

@@ -33,38 +33,52 @@ public final class PartitionGains implements MigrationAwareService {
     private final MigrationRetries migrationRetries;
     private final IntConsumer beforeGain;
     private final IntConsumer beforeServing;
+    private final IntConsumer afterPromotion;
+
+    /** Whether each partition's latest gain is a promotion. Only the partition's thread uses its element. */
+    private final boolean[] promoted;
 
     private PartitionGains(
             MemberInternals member,
             Gains gains,
             MigrationRetries migrationRetries,
             IntConsumer beforeGain,
-            IntConsumer beforeServing) {
+            IntConsumer beforeServing,
+            IntConsumer afterPromotion) {
         this.partitions = member.engine().getNode().partitionService;
         this.self = () -> member.engine().getLocalMember().getUuid();
         this.gains = gains;
         this.migrationRetries = migrationRetries;
         this.beforeGain = beforeGain;
         this.beforeServing = beforeServing;
+        this.afterPromotion = afterPromotion;
+        this.promoted = new boolean[member.partitionCount()];
     }
 
     /**
      * Must be called before the member joins, so that it gains no partition unnoticed.
      *
      * @param beforeServing runs on the partition's thread, when the entries have arrived and no operation has seen them yet
+     * @param afterPromotion runs just after that, if the entries are this member's own backup copies
      */
     public static void watch(
             MemberInternals member,
             Gains gains,
             MigrationRetries migrationRetries,
             IntConsumer beforeGain,
-            IntConsumer beforeServing) {
-        member.register(SERVICE_NAME, new PartitionGains(member, gains, migrationRetries, beforeGain, beforeServing));
+            IntConsumer beforeServing,
+            IntConsumer afterPromotion) {
+        member.register(
+                SERVICE_NAME,
+                new PartitionGains(member, gains, migrationRetries, beforeGain, beforeServing, afterPromotion));
     }
 
     @Override
     public void beforeMigration(PartitionMigrationEvent event) {
         if (becomesOwner(event)) {
+            MigrationInfo ordered = partitions.getMigrationManager().getActiveMigration(event.getPartitionId());
+            promoted[event.getPartitionId()] =
+                    ordered == null || !ordered.getUid().equals(event.getMigrationUid());
             noteOwnerOf(event.getPartitionId());
             beforeGain.accept(event.getPartitionId());
         }
@@ -109,6 +123,9 @@ public final class PartitionGains implements MigrationAwareService {
         if (becomesOwner(event)) {
             migrationRetries.expect(event.getPartitionId());
             beforeServing.accept(event.getPartitionId());
+            if (promoted[event.getPartitionId()]) {
+                afterPromotion.accept(event.getPartitionId());
+            }
         }
     }
 

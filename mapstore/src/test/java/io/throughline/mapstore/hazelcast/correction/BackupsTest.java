@@ -66,6 +66,10 @@ class BackupsTest {
     void start(GridDatabase database) {
         grid = EmbeddedGrid.start(database, 3);
         grid.kv().set("first", "put");
+        // No backup may be excused here, however slow it is.
+        grid.member(0).getCluster().getMembers().forEach(member -> database.execute("shard-1", """
+                INSERT INTO throughline.backup_claim VALUES ('%s', false, 'infinity')
+                ON CONFLICT (member) DO UPDATE SET excused = false, ends_at = 'infinity'""".formatted(member.getUuid())));
         grid.awaitSafe();
         client = grid.newClient();
         kv = client.getMap("kv");

@@ -1,11 +1,9 @@
-package io.throughline.mapstore.feature.feed;
+package io.throughline.mapstore.hazelcast.correction;
 
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.spi.impl.NodeEngine;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
-import io.throughline.mapstore.hazelcast.correction.LocalOperation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * Evicts entries whose rows others have changed, also locked ones. It waits in the queue of its map and partition, so it comes after every
  * load that may have read an old row.
  */
-final class ForgetOperation extends LocalOperation {
+public final class ForgetOperation extends LocalOperation {
 
     private final boolean everything;
     private final List<Data> keys;
     private boolean onlyCopiesAreOld;
 
     /** @param keys null for all entries */
-    ForgetOperation(String map, @Nullable List<Data> keys) {
+    public ForgetOperation(String map, @Nullable List<Data> keys) {
         super(map);
         this.everything = keys == null;
         this.keys = keys == null ? new ArrayList<>() : keys;
@@ -33,7 +31,7 @@ final class ForgetOperation extends LocalOperation {
     }
 
     /** Evicts on the calling thread, which must be the partition's. It passes the queue, and works while the partition is migrating. */
-    void runNow(NodeEngine engine, int partition) {
+    public void runNow(NodeEngine engine, int partition) {
         address(engine, partition);
         onlyCopiesAreOld = true;
         try {
