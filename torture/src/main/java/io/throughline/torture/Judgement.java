@@ -27,6 +27,7 @@ final class Judgement {
             FaultName.KILL_MEMBER,
             FaultName.STALL_MEMBER,
             FaultName.REPLACE_WRITER,
+            FaultName.PROMOTE_STALLED,
             FaultName.CUT_NETWORK,
             FaultName.CUT_LINK,
             FaultName.RESTART_ALL,

@@ -24,6 +24,7 @@ final class Obstacles {
                     RESTART_ALL,
                     KILL_AHEAD,
                     REPLACE_WRITER,
+                    PROMOTE_STALLED,
                     LOCK_KEYS,
                     CUT_FEED,
                     DISABLE_TRIGGERS,

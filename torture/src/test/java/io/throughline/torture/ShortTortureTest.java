@@ -24,7 +24,7 @@ final class ShortTortureTest {
 
     @Test
     void each_fault_once_and_every_promise_kept() throws Exception {
-        // The three that follow are aimed at one mechanism each: SabotageTrial has them.
+        // Those that follow are aimed at one mechanism each: SabotageTrial has them.
         List<String> faults = EnumSet.range(FaultName.KILL_MEMBER, FaultName.CLOCK).stream()
                 .filter(ShortTortureTest::canBeHad)
                 .map(FaultName::text)

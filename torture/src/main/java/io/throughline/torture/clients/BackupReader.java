@@ -65,6 +65,7 @@ final class BackupReader implements Callable<Map<String, String>>, HazelcastInst
     @Override
     public Map<String, String> call() throws InterruptedException, ExecutionException {
         NodeEngineImpl member = Objects.requireNonNull(engine, "Hazelcast sets the instance before it runs a task");
+        awaitEarlierBackups(member.getHazelcastInstance());
         Map<String, String> held = new HashMap<>();
         for (String key : keys) {
             Data data = member.toData(KeyTexts.key(key));
@@ -80,6 +81,26 @@ final class BackupReader implements Callable<Map<String, String>>, HazelcastInst
             }
         }
         return held;
+    }
+
+    /**
+     * On busy cores an owner may have excused this member, whose backups are then still on their way. An owner's answer comes behind them
+     * on the same connection.
+     */
+    private static void awaitEarlierBackups(HazelcastInstance member) throws InterruptedException, ExecutionException {
+        for (Future<Boolean> answer : member.getExecutorService("torture-echo")
+                .submitToAllMembers(new Echo())
+                .values()) {
+            answer.get();
+        }
+    }
+
+    private record Echo() implements Callable<Boolean>, Serializable {
+
+        @Override
+        public Boolean call() {
+            return true;
+        }
     }
 
     private @Nullable String value(NodeEngineImpl member, int partition, Data key) {

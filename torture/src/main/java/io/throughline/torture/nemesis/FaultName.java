@@ -24,6 +24,11 @@ public enum FaultName {
             15,
             "a shard's commits stall, so that a member's writes queue; the member is stalled until"
                     + " others have replaced it"),
+    PROMOTE_STALLED(
+            "promote-stalled",
+            1,
+            3,
+            "SIGSTOP to a backup for 1 to 3 s, then SIGKILL to an owner that has excused it, and SIGCONT"),
     LOCK_KEYS("lock-keys", 1, 3, "a client holds the locks of two keys: writes and evictions wait, reads don't"),
     CUT_LINK(
             "cut-link",

@@ -39,6 +39,7 @@ public final class Faults {
             case PAUSE_REPLAY -> new PauseReplay(grid.shards());
             case KILL_AHEAD -> new KillAhead(grid.shards());
             case REPLACE_WRITER -> new ReplaceWriter(grid);
+            case PROMOTE_STALLED -> new PromoteStalled(grid);
             case LOCK_KEYS -> new LockKeys(torture, map, keys, clock);
             case CUT_NETWORK -> new CutNetwork(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
             case CUT_LINK -> new CutLink(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
