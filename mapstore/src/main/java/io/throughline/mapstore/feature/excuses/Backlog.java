@@ -25,6 +25,7 @@ final class Backlog<C> {
     private final long byteLimit;
     private final Map<Long, Entry<C>> entries = new LinkedHashMap<>();
     private long ticks;
+    private long tickOfNewest;
     private long added;
     private long lastAcknowledged;
     private long bytes;
@@ -60,6 +61,7 @@ final class Backlog<C> {
 
     /** Returns false if the caller need not wait for this backup. */
     synchronized boolean add(long id, int size, C caller, boolean excused) {
+        tickOfNewest = ticks;
         bytes += size + BYTES_OF_ENTRY;
         boolean waits = !(excused && behind && !isFull());
         entries.put(id, new Entry<>(++added, ticks, size + BYTES_OF_ENTRY, waits ? caller : null));
@@ -85,19 +87,21 @@ final class Backlog<C> {
 
     /**
      * Tells whether the member is behind. A backup that a later one has overtaken does not count, because the member is alive, and holds
-     * back or has dropped only that one, as it may during a migration.
+     * back or has dropped only that one, as it may during a migration. Any other backup stays here however old it is, because it may
+     * still take room in a queue.
      */
     synchronized boolean tick() {
         ticks++;
         behind = false;
         for (Iterator<Entry<C>> oldest = entries.values().iterator(); oldest.hasNext(); ) {
             Entry<C> entry = oldest.next();
+            if (entry.place > lastAcknowledged) {
+                behind = ticks - entry.tick > patience && !isIdle();
+                break;
+            }
             if (ticks - entry.tick > forgetAfter) {
                 oldest.remove();
                 forget(entry);
-            } else if (entry.place > lastAcknowledged) {
-                behind = ticks - entry.tick > patience;
-                break;
             }
         }
         return behind;
@@ -123,7 +127,8 @@ final class Backlog<C> {
         return bytes > byteLimit;
     }
 
-    synchronized boolean isEmpty() {
-        return entries.isEmpty();
+    /** Tells whether nobody can be waiting for the member. */
+    synchronized boolean isIdle() {
+        return entries.isEmpty() || ticks - tickOfNewest > forgetAfter;
     }
 }

@@ -118,6 +118,6 @@ final class BackupMember {
     }
 
     boolean isIdle() {
-        return backlog.isEmpty();
+        return backlog.isIdle();
     }
 }

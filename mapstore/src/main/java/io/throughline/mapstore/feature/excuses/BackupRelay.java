@@ -26,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Leads the acknowledgements of {@link RowBackups} through the key's owner, which can then acknowledge in the place of an excused member.
@@ -49,8 +48,8 @@ final class BackupRelay extends OutboundOperationHandler {
     private static final VarHandle ORIGINAL_CALLER = field("originalCaller", Address.class);
     private static final VarHandle CLIENT_CALL = field("clientCorrelationId", long.class);
 
-    /** Who waits for an acknowledgement: the member that made the call, or else a client that counts for itself. */
-    record Caller(Address member, long call, @Nullable UUID client) {}
+    /** The member that made a call, and counts its acknowledgements. */
+    record Caller(Address member, long call) {}
 
     private final NodeEngineImpl engine;
     private final RowBackups rows;
@@ -86,12 +85,15 @@ final class BackupRelay extends OutboundOperationHandler {
     @Override
     public boolean send(Operation operation, Address target) {
         Member member = engine.getClusterService().getMember(target);
-        if (member == null || !(operation instanceof Backup backup) || !isAwaitedRowBackup(backup)) {
+        if (member == null
+                || !(operation instanceof Backup backup)
+                || !isAwaitedRowBackup(backup)
+                || !letMemberCount(backup)) {
             return super.send(operation, target);
         }
         long id = ids.incrementAndGet();
         byte[] bytes = engine.getNode().getSerializationService().toBytes(acknowledgedHere(backup, id));
-        Caller caller = callerOf(backup);
+        Caller caller = new Caller((Address) ORIGINAL_CALLER.get(backup), backup.getCallId());
         BackupMember receiver = backups.get(member.getUuid());
         if (receiver == null) {
             receiver = backups.computeIfAbsent(member.getUuid(), first -> newBackup.apply(member));
@@ -124,22 +126,22 @@ final class BackupRelay extends OutboundOperationHandler {
     }
 
     /**
-     * A client with default settings offers to count the acknowledgements. If it has called this member, the member counts them instead,
-     * which saves a message for each. {@code Invocation.notifyNormalResponse} looks at the offer only after the backups have been sent.
+     * A client with default settings offers to count the acknowledgements. If it has called this member, the member counts them instead.
+     * {@code Invocation.notifyNormalResponse} looks at the offer only after the backups have been sent.
+     *
+     * @return false if another member has passed the client's call on. The client may then have no connection to this one.
      */
-    private Caller callerOf(Backup backup) {
-        Address member = (Address) ORIGINAL_CALLER.get(backup);
-        long clientCall = (long) CLIENT_CALL.get(backup);
-        if (clientCall != NO_CLIENT) {
-            Invocation<?> local = member.equals(engine.getThisAddress())
-                    ? engine.getOperationService().getInvocationRegistry().get(backup.getCallId())
-                    : null;
-            if (local == null) {
-                return new Caller(member, clientCall, backup.getCallerUuid());
-            }
+    private boolean letMemberCount(Backup backup) {
+        if ((long) CLIENT_CALL.get(backup) == NO_CLIENT) {
+            return true;
+        }
+        Invocation<?> local = engine.getThisAddress().equals((Address) ORIGINAL_CALLER.get(backup))
+                ? engine.getOperationService().getInvocationRegistry().get(backup.getCallId())
+                : null;
+        if (local != null) {
             local.op.setClientCallId(NO_CLIENT);
         }
-        return new Caller(member, backup.getCallId(), null);
+        return local != null;
     }
 
     /** Tells whether Hazelcast should get a packet. An acknowledgement for a call of this member goes on with that call's id. */
@@ -171,9 +173,7 @@ final class BackupRelay extends OutboundOperationHandler {
 
     /** Does what {@code Backup.afterRun} would have done on the other member. It may complete an application's call. */
     void acknowledge(Caller caller) {
-        if (caller.client() != null) {
-            engine.getNode().getClientEngine().dispatchBackupEvent(caller.client(), caller.call());
-        } else if (isLocal(caller)) {
+        if (isLocal(caller)) {
             engine.getOperationService().getBackupHandler().notifyBackupComplete(caller.call());
         } else {
             engine.getOperationService()
@@ -183,7 +183,7 @@ final class BackupRelay extends OutboundOperationHandler {
     }
 
     private boolean isLocal(Caller caller) {
-        return caller.client() == null && caller.member().equals(engine.getThisAddress());
+        return caller.member().equals(engine.getThisAddress());
     }
 
     private ServerConnectionManager connections() {

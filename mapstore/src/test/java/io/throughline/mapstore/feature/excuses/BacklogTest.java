@@ -46,9 +46,9 @@ class BacklogTest {
         backlog.acknowledge(2);
 
         assertThat(behindAfter(FORGET_AFTER)).isFalse();
-        assertThat(backlog.isEmpty()).isFalse();
+        assertThat(backlog.isIdle()).isFalse();
         behindAfter(1);
-        assertThat(backlog.isEmpty()).isTrue();
+        assertThat(backlog.isIdle()).isTrue();
     }
 
     @Test
@@ -63,6 +63,17 @@ class BacklogTest {
 
         backlog.acknowledge(1);
         assertThat(backlog.release()).containsExactly(3L);
+    }
+
+    @Test
+    void old_backups_of_a_slow_member_still_count_as_queued() {
+        backlog.add(1, 6_000, 1L, true);
+        assertThat(behindAfter(2 * FORGET_AFTER)).as("nobody waits any more").isFalse();
+
+        backlog.add(2, 6_000, 2L, true);
+
+        assertThat(behindAfter(1)).isTrue();
+        assertThat(backlog.release()).isEmpty();
     }
 
     @Test

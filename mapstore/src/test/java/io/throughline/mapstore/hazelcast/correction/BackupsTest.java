@@ -67,7 +67,10 @@ class BackupsTest {
         grid = EmbeddedGrid.start(database, 3);
         grid.kv().set("first", "put");
         // No backup may be excused here, however slow it is.
-        grid.member(0).getCluster().getMembers().forEach(member -> database.execute("shard-1", """
+        grid.member(0)
+                .getCluster()
+                .getMembers()
+                .forEach(member -> database.execute("shard-1", """
                 INSERT INTO throughline.backup_claim VALUES ('%s', false, 'infinity')
                 ON CONFLICT (member) DO UPDATE SET excused = false, ends_at = 'infinity'""".formatted(member.getUuid())));
         grid.awaitSafe();
