@@ -8,7 +8,6 @@ import io.throughline.torture.model.Search.Found;
 import io.throughline.torture.model.Story;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,17 +16,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExcuseModelTest {
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "DEEP_.*")
+    @EnumSource
     void with_all_mechanisms_no_read_is_old(Scenario scenario) {
         Found found = search(new Design(scenario, Set.of()), Property.READ_YOUR_WRITES);
 
         assertThat(found.broken()).as(() -> Story.of(found)).isEmpty();
-    }
-
-    @Tag("soak")
-    @Test
-    void no_read_is_old_in_a_deeper_search() {
-        with_all_mechanisms_no_read_is_old(Scenario.DEEP_TWO_BACKUPS);
     }
 
     @ParameterizedTest

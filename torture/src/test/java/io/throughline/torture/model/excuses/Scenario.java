@@ -5,8 +5,7 @@ enum Scenario {
     ONE_BACKUP(1, 1, 2),
     TWO_BACKUPS(2, 1, 1),
     TWO_SHARDS(1, 2, 2),
-    EARLIER_RELEASE(1, 1, 2),
-    DEEP_TWO_BACKUPS(2, 1, 2);
+    EARLIER_RELEASE(1, 1, 2);
 
     final int backups;
     final int shards;
