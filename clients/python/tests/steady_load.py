@@ -20,10 +20,11 @@ _BURST = 10_000
 
 
 class Call(NamedTuple):
-    """The outcome is the way that served the call, or its error."""
+    """The outcome is the way that served the call, or its error. Of its seconds, `late` had passed before the load could begin it."""
 
     is_put: bool
     due: float
+    late: float
     seconds: float
     outcome: ServedBy | str
 
@@ -54,7 +55,11 @@ class Period:
     def __str__(self) -> str:
         times = "/".join(f"{1000 * self.put_seconds(share):.0f}" for share in (0.5, 0.99, 1))
         rate = len(self.puts) / self.seconds
-        return f"{self.seconds:.0f} s, {rate:.0f} puts/s, p50/p99/max {times} ms, {self.direct_share:.0%} direct, failed: {self.failures}"
+        late = max(call.late for call in self.calls)
+        return (
+            f"{self.seconds:.0f} s, {rate:.0f} puts/s, p50/p99/max {times} ms, begun up to {1000 * late:.0f} ms late,"
+            f" {self.direct_share:.0%} direct, failed: {self.failures}"
+        )
 
 
 class SteadyLoad:
@@ -66,7 +71,6 @@ class SteadyLoad:
         self._calls: list[Call] = []
         self._under_way: dict[asyncio.Task[None], float] = {}
         self._schedule = (0.0, 0.0)
-        self.most_under_way = 0
         self._loop = asyncio.new_event_loop()
         self._thread = threading.Thread(target=self._loop.run_forever, daemon=True)
         self._thread.start()
@@ -119,15 +123,15 @@ class SteadyLoad:
                 self._under_way[task] = due
                 task.add_done_callback(self._under_way.pop)
                 sent += 1
-            self.most_under_way = max(self.most_under_way, len(self._under_way))
             await asyncio.sleep(0 if late > _BURST else 0.005)
         await asyncio.gather(*self._under_way)
 
     async def _call(self, is_put: bool, due: float) -> None:
         key = f"key-{self._random.randrange(KEYS)}"
+        late = time.monotonic() - due
         outcome: ServedBy | str
         try:
             outcome = await self._map.put(key, VALUE) if is_put else (await self._map.get(key)).served_by
         except throughline.ThroughlineError as error:
             outcome = f"{error.outcome} {error.code}"
-        self._calls.append(Call(is_put, due, time.monotonic() - due, outcome))
+        self._calls.append(Call(is_put, due, late, time.monotonic() - due, outcome))

@@ -25,17 +25,23 @@ def run(*arguments: str) -> None:
 
 
 @pytest.fixture(scope="module")
-def load() -> Iterator[SteadyLoad]:
+def client() -> Iterator[throughline.ResilientGrid]:
     """It has a grid of its own, because the members are killed."""
     if DIRECTORY.exists():
         run("destroy", "--yes")  # A killed run has left it behind.
     try:
         run("up", "--detach")
         grid = GridUnderTest.of(DIRECTORY)
-        with throughline.connect(grid.settings_file, grid.members) as client, closing(SteadyLoad(client.async_map("kv"))) as load:
-            yield load
+        with throughline.connect(grid.settings_file, grid.members) as client:
+            yield client
     finally:
         run("destroy", "--yes")
+
+
+@pytest.fixture(scope="module")
+def load(client: throughline.ResilientGrid) -> Iterator[SteadyLoad]:
+    with closing(SteadyLoad(client.async_map("kv"))) as load:
+        yield load
 
 
 @pytest.fixture(scope="module")
@@ -98,18 +104,27 @@ def test_with_a_slow_member(load: SteadyLoad, members: GridUnderTest):
     assert_rate_is_held(load, begun, time.monotonic())
 
 
-def test_past_saturation_the_excess_is_refused_and_the_client_recovers(load: SteadyLoad, members: GridUnderTest, highest_rate: float):
-    begun = time.monotonic()
+def held_by(client: throughline.ResilientGrid) -> int:
+    """Counts the calls that wait for a member or for a shard."""
+    at_members = len(client.hazelcast._context.invocation_service._pending)
+    return at_members + sum(lanes.reads.waiting + lanes.writes.waiting for lanes in client._fallbacks.lanes.values())
+
+
+@pytest.mark.usefixtures("members")
+def test_past_saturation_the_excess_is_refused_and_the_client_recovers(client: throughline.ResilientGrid, load: SteadyLoad, highest_rate: float):
+    begun, most_held = time.monotonic(), 0
     load.set_rate(4 * highest_rate)
-    time.sleep(10)
+    while time.monotonic() < begun + 10:
+        most_held = max(most_held, held_by(client))
+        time.sleep(0.1)
     load.set_rate(highest_rate / 2)
     dropped = time.monotonic()
     after = shown("afterwards", load.between(dropped + RECOVERY_SECONDS, dropped + RECOVERY_SECONDS + 3))
     overload = shown("overload", load.between(begun, dropped))
-    print(f"at most {load.most_under_way} calls were under way")
+    print(f"the client held at most {most_held} calls")
     assert set(overload.failures) <= {"REFUSED OVERLOADED"}
     # Each of the two shards has a queue for reads and one for writes, and each queue takes up to twice fallback.queue-limit.
-    assert load.most_under_way < 2 * 2 * 2 * 1000
+    assert most_held < 2 * 2 * 2 * 1000
     assert len(overload.puts) / overload.seconds > 0.8 * highest_rate
     assert after.failures == {}
     assert after.put_seconds(0.99) < 1

@@ -153,7 +153,9 @@ class MapOperations(Generic[V]):
 
     @timed_as("put")
     def _put_direct(self, route: Route, write: DirectWrite) -> "Future[ServedBy]":
-        return ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues)
+        assert write.value is not None
+        cached = self._conversions.values.cached(write.value)
+        return self._members.put(ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues), route, write, cached)
 
     def _get_call(self, key: object) -> Call[Reading[V]]:
         return Call(self._route(Verb.LOAD, key).operation, partial(self.get, key))

@@ -61,7 +61,10 @@ class ResilientMap(Generic[V]):
         return self._operations.put_all(entries).result()
 
     def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
-        """As put_all, but straight to the shards, which is much faster. **It publishes no events.** A map with interceptors refuses it."""
+        """As put_all, but straight to the shards, which is much faster. **Listeners get no event of these puts.**
+
+        On a map with interceptors, the entries go through the members.
+        """
         return self._operations.put_all_direct(entries).result()
 
     def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
