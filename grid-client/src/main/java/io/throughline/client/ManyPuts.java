@@ -36,7 +36,8 @@ final class ManyPuts {
         this.start = start;
     }
 
-    void add(ResilientPut put) {
+    /** @param outcome may follow the put's own result by much, on a map with interceptors. The group keeps its place until then. */
+    void add(ResilientPut put, CompletableFuture<ServedBy> outcome) {
         DirectOperation operation = put.operation();
         Object name = groupedBy.apply(operation);
         Group group = filling.get(name);
@@ -47,6 +48,7 @@ final class ManyPuts {
         }
         all.add(put);
         group.puts.add(put);
+        group.outcomes.add(outcome);
         group.bytes += operation.bytes();
     }
 
@@ -72,12 +74,12 @@ final class ManyPuts {
     private final class Group {
 
         private final List<ResilientPut> puts = new ArrayList<>();
+        private final List<CompletableFuture<ServedBy>> outcomes = new ArrayList<>();
         private long bytes;
 
         CompletableFuture<Void> start() {
             start.accept(puts);
-            return CompletableFuture.allOf(
-                    puts.stream().map(ResilientPut::result).toArray(CompletableFuture[]::new));
+            return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
         }
 
         /** Each put gets an error that names its own key. */

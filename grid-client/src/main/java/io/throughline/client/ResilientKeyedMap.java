@@ -397,8 +397,9 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         Object stored = objects.value(value);
         ResilientPut put = new ResilientPut(
                 map, rows().put(objects.key(key), stored), key, rows.inAttempt(stored), fallbacks, true);
-        puts.add(put);
-        return outcomeOf(put, key, stored);
+        CompletableFuture<ServedBy> outcome = outcomeOf(put, key, stored);
+        puts.add(put, outcome);
+        return outcome;
     }
 
     private CompletableFuture<Map<K, Reading<V>>> startGetAll(Collection<K> keys) {

@@ -140,37 +140,44 @@ final class ResilientPut {
             envelopes.put(put.key, new AttemptEnvelope(attempt.attempt(), put.value));
         }
         CompletableFuture<Void> answer = sent(() -> first.map.setAllAsync(envelopes));
-        Future<?> timeout = first.fallbacks.after(
-                patience,
-                () -> attempts.forEach((put, attempt) -> put.timedOut(put.equals(first) ? permit : null, attempt)));
+        AtomicBoolean settled = new AtomicBoolean();
+        Future<?> timeout = first.fallbacks.after(patience, () -> {
+            if (settled.compareAndSet(false, true)) {
+                attempts.forEach((put, attempt) -> put.timedOut(put.equals(first) ? permit : null, attempt));
+            }
+        });
         Stages.whenDone(answer, (done, failure) -> {
             timeout.cancel(false);
             if (failure == null) {
                 puts.forEach(put -> put.written(put.equals(first) ? permit : null));
+                return;
+            }
+            MemberAnswer said = MemberAnswer.of(failure);
+            boolean nothingIsStored = (said.kind() == Kind.REFUSED || said.kind() == Kind.REFUSED_BY_THIS_MEMBER)
+                    && first.fallbacks.breakers().stillOwns(permit, first.operation.key());
+            if (!settled.compareAndSet(false, true)) {
+                puts.forEach(put -> put.attemptRefused = nothingIsStored);
+            } else if (nothingIsStored) {
+                permit.answered();
+                puts.forEach(ResilientPut::start); // The refusal may be meant for one key only.
             } else {
-                MemberAnswer said = MemberAnswer.of(failure);
-                attempts.forEach((put, attempt) ->
-                        put.failedWithOthers(put.equals(first) ? permit : null, attempt, said, failure));
+                attempts.forEach(
+                        (put, attempt) -> put.failedWithOthers(put.equals(first) ? permit : null, attempt, said));
             }
         });
     }
 
     /** The error does not say which keys were stored, so the shard decides each. It could not tell what a trigger has changed. */
-    private void failedWithOthers(
-            @Nullable Permit permit, SentAttempt attempt, MemberAnswer answer, Throwable failure) {
-        if (!decided.compareAndSet(false, true)) {
+    private void failedWithOthers(@Nullable Permit permit, SentAttempt attempt, MemberAnswer answer) {
+        decided.set(true);
+        if (answer.kind() == Kind.ASK_THE_SHARD) {
+            fallBack(permit, attempt);
             return;
         }
-        if (answer.isDenial()) {
-            Permit.giveBackAnswered(permit);
-            result.completeExceptionally(answer.refusal(failure));
-        } else if (answer.kind() == Kind.ALTERED) {
-            Permit.giveBackAnswered(permit);
+        Permit.giveBackAnswered(permit);
+        if (answer.kind() == Kind.ALTERED) {
             altered(answer);
-        } else if (answer.kind() == Kind.ASK_THE_SHARD) {
-            fallBack(permit, attempt);
         } else {
-            Permit.giveBackAnswered(permit);
             fallBack(null, attempt);
         }
     }

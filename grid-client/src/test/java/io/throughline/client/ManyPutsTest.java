@@ -107,6 +107,26 @@ class ManyPutsTest {
     }
 
     @Test
+    void a_message_of_which_nothing_was_stored_is_refused_and_not_unknown() throws SQLException {
+        List<String> keys = keysOfOnePartition(4);
+        try (Connection psql =
+                        grid.shards().connect(grid.shards().shard("shard-1").primary());
+                Statement statement = psql.createStatement()) {
+            // This also refuses a seal, so the shard could not make the outcome certain.
+            statement.execute("ALTER TABLE kv.entries ADD CONSTRAINT closed CHECK (partition <> "
+                    + partitionOf(keys.get(0)) + ") NOT VALID");
+            try {
+                assertThat(kv.putEach(entries(keys, "none ")).values())
+                        .extracting(Outcome::failure)
+                        .hasOnlyElementsOfType(RefusedException.class)
+                        .doesNotContainNull();
+            } finally {
+                statement.execute("ALTER TABLE kv.entries DROP CONSTRAINT closed");
+            }
+        }
+    }
+
+    @Test
     void a_direct_putAll_shares_commits_publishes_no_event_and_is_seen_by_other_clients_when_it_returns() {
         IMap<String, String> other = grid.client().getMap("kv");
         List<String> keys = Stream.generate(grid::freshKey).limit(1000).toList();

@@ -73,6 +73,12 @@ class MemberEvictionsTest {
         grid = EmbeddedGrid.start(database, 2, yaml -> yaml.replace(database.maps(), MAPS));
         owner = grid.member(0);
         other = grid.member(1);
+        // No backup may be excused here, because tests hold evictions up behind one.
+        List.of(owner, other)
+                .forEach(member -> database.execute("shard-1", """
+                INSERT INTO throughline.backup_claim VALUES ('%s', false, 'infinity')
+                ON CONFLICT (member) DO UPDATE SET excused = false, ends_at = 'infinity'""".formatted(
+                                member.getCluster().getLocalMember().getUuid())));
         withoutMessages = grid.join("speed-ups: {member-evictions: false}\n");
         assertThat(grid.kv().size()).isZero(); // This gives every partition a record store.
         grid.awaitSafe();

@@ -92,9 +92,18 @@ public final class KeyOutcomes {
         return CodedMessage.of(failure).filter(CodedMessage::refused).isPresent();
     }
 
-    /** Prefers an unknown outcome to a refusal, and otherwise the first failure. */
+    /**
+     * Prefers an unknown outcome to a refusal, and otherwise the first failure. A write that a trigger has altered comes before all, because
+     * a resilient client would otherwise find its id in the row, and report it as written.
+     */
     public static Throwable graver(Throwable first, Throwable second) {
-        return isRefusal(first) && !isRefusal(second) ? second : first;
+        return (isRefusal(first) && !isRefusal(second)) || (isAltered(second) && !isAltered(first)) ? second : first;
+    }
+
+    private static boolean isAltered(Throwable failure) {
+        return CodedMessage.of(failure)
+                .filter(coded -> coded.code().equals(ErrorCode.WRITE_ALTERED.name()))
+                .isPresent();
     }
 
     private static String list(List<String> keys) {
