@@ -18,4 +18,4 @@ configMapGenerator:
 images:
   - name: throughline/member
     newName: throughline/member
-    newTag: 0.3.0-SNAPSHOT
+    newTag: 0.4.0-SNAPSHOT
