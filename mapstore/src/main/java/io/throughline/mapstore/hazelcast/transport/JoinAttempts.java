@@ -42,7 +42,8 @@ public final class JoinAttempts {
         if (!started
                 && channel.isClientMode()
                 && channel.attributeMap().get(Address.class) instanceof Address address) {
-            Attempt attempt = new Attempt(address);
+            Attempt before = latest.get(address);
+            Attempt attempt = new Attempt(address, before != null && before.wasHungUpOn());
             channel.inboundPipeline().addLast(attempt);
             latest.put(address, attempt);
             channel.addCloseListener(closed -> attempt.countIfRefused());
@@ -76,9 +77,11 @@ public final class JoinAttempts {
     private final class Attempt extends GreetingCheck {
 
         private final Address address;
+        private final boolean followsHangUp;
         private volatile String answer = "";
 
-        Attempt(Address address) {
+        Attempt(Address address, boolean followsHangUp) {
+            this.followsHangUp = followsHangUp;
             this.address = address;
         }
 
@@ -93,8 +96,9 @@ public final class JoinAttempts {
             return true;
         }
 
+        /** Hazelcast connects again and again. An attempt that is still under way must not hide how the one before it ended. */
         boolean wasHungUpOn() {
-            return channel.isClosed()
+            return (channel.isClosed() || followsHangUp)
                     && channel.bytesRead() == 0
                     && channel.attributeMap().containsKey(TlsChannel.class);
         }
