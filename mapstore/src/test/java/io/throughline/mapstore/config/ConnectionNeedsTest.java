@@ -7,12 +7,15 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.direct.DirectGrid;
+import io.throughline.mapstore.direct.DirectMap;
 import io.throughline.mapstore.direct.Sending;
+import io.throughline.mapstore.direct.Turns;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -68,9 +71,7 @@ class ConnectionNeedsTest {
             // The numbers must last, so that a pool that is still growing does not pass.
             await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(2)).untilAsserted(() -> {
                 callAtOnce(() -> grid.kv().size());
-                callAtOnce(() -> client.map("kv", String.class)
-                        .put(UUID.randomUUID().toString(), "value")
-                        .run(null, new Sending(Duration.ofMinutes(1))));
+                callAtOnce(() -> writeAndRead(client.map("kv", String.class)));
                 for (Shard shard : database.shards().shards()) {
                     ConnectionNeeds ofMember = ConnectionNeeds.ofMember(config, shard.name());
                     assertSessions(database, shard.primary(), ofMember.toPrimary(), ofClient.toPrimary());
@@ -80,6 +81,23 @@ class ConnectionNeedsTest {
                 }
             });
         }
+    }
+
+    /** Puts would share one connection, and writes leave one to the reads. So it takes conditional writes and reads to fill the pool. */
+    private static Object writeAndRead(DirectMap kv) {
+        String key = UUID.randomUUID().toString();
+        kv.putIfAbsent(key, "value").run(null, new Sending(Duration.ofMinutes(1)));
+        return Objects.requireNonNull(kv.read(key).start(new Sending(Duration.ofMinutes(1)), new Turns() {
+                    @Override
+                    public boolean offer(Runnable turn) {
+                        new Thread(turn).start();
+                        return true;
+                    }
+
+                    @Override
+                    public void withdraw(Runnable turn) {}
+                }))
+                .join();
     }
 
     private static void assertSessions(GridDatabase database, Node server, int ofMember, int ofClient) {

@@ -73,6 +73,9 @@ class ChangingShardsTest {
         try (SecureDatabase secure = new SecureDatabase(database);
                 EmbeddedGrid grid = EmbeddedGrid.start(
                         database, 1, yaml -> oneShard + secure.yaml("plain-clients: [127.0.0.0/8]"))) {
+            // Adding shard-2 grants this there. Roles outlive the database, and other tests cannot move rows between
+            // unequal shards.
+            secure.everywhere("GRANT throughline TO throughline_admins");
             String user = secure.addUser("grower", "throughline_admins");
             HazelcastInstance client = grid.newClient(
                     config -> config.getSecurityConfig().setUsernamePasswordIdentityConfig(user, passwordOf(user)));
