@@ -36,7 +36,12 @@ def held_row(grid: GridUnderTest, shards: Shards, key: str) -> Iterator[None]:
     with grid.superuser(shards.owner(key)) as connection:
         connection.execute(_WAIT_FOR_EVER)
         connection.execute("SELECT pg_advisory_lock(hashtext(%s))", (key,))
-        yield
+        try:
+            yield
+        finally:
+            # While a table has a trigger, no write to it may be skipped, which other tests count on.
+            connection.execute("SELECT pg_advisory_unlock_all()")
+            connection.execute("DROP FUNCTION IF EXISTS kv.wait_for_ever CASCADE")
 
 
 @contextmanager
