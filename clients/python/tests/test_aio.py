@@ -2,11 +2,13 @@
 
 import asyncio
 import threading
+import weakref
 from concurrent.futures import Future
 from typing import Any
 
 import pytest
 from throughline.aio import AsyncResilientMap
+from throughline.wakeups import Wakeups
 
 
 @pytest.mark.parametrize("name, many", [("put_all", {}), ("put_each", {}), ("get_all", []), ("get_each", [])])
@@ -30,3 +32,35 @@ def test_other_tasks_go_on_while_many_operations_begin(name: str, many: Any):
         return (await asyncio.gather(getattr(map, name)(many), other()))[0]
 
     assert asyncio.run(both())
+
+
+def test_operations_that_end_together_wake_the_loop_once_and_are_not_kept(monkeypatch: pytest.MonkeyPatch):
+    async def wait() -> None:
+        loop, wakeups, wakes = asyncio.get_running_loop(), Wakeups(), []
+        monkeypatch.setattr(loop, "_write_to_self", lambda: wakes.append(True))
+        operations: list[Future[str]] = [Future() for _ in range(3)]
+        cancelled, failed, done = map(wakeups.result, operations)
+        cancelled.cancel()
+        operations[0].set_result("nobody waits")
+        operations[1].set_exception(ValueError("no"))
+        operations[2].set_result("yes")
+        last = weakref.ref(operations.pop())
+        assert (len(wakes), last()) == (1, None)
+        monkeypatch.undo()
+        assert await done == "yes"
+        assert str(failed.exception()) == "no"
+
+    asyncio.run(wait())
+
+
+def test_an_operation_may_end_after_its_loop_and_the_next_loop_is_woken(caplog: pytest.LogCaptureFixture):
+    wakeups, operation = Wakeups(), Future()
+
+    async def wait(seconds: float) -> str:
+        return await asyncio.wait_for(wakeups.result(operation), seconds)
+
+    with pytest.raises(asyncio.TimeoutError):
+        asyncio.run(wait(0))
+    operation.set_result("late")
+    assert asyncio.run(wait(60)) == "late"
+    assert not [record for record in caplog.records if record.name == "concurrent.futures"]

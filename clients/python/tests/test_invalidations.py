@@ -34,6 +34,7 @@ class Members:
         self.moved: dict[str, str] = {}
         self.is_connected = True
         self.are_new = True
+        self.out_of_reach = ""
 
     def prepare(self, key: str) -> tuple[str, str]:
         return key, key[0]
@@ -42,7 +43,10 @@ class Members:
         return self.moved.get(partition, partition)
 
     def takes_many(self, member: str) -> bool:
-        return self.are_new
+        return self.are_new and member != self.out_of_reach
+
+    def is_out_of_reach(self, member: str) -> bool:
+        return member == self.out_of_reach
 
     def evict(self, key: str) -> "CacheFuture[Any]":
         return self.evict_many("single", [key])
@@ -164,6 +168,16 @@ def test_an_earlier_member_gets_single_evictions_that_do_not_wait_for_each_other
     assert answers["a0"].done() and told.members.under_way[-1] == ("single", [f"a{evictor.MOST_KEYS}"])
 
 
+def test_an_owner_that_is_out_of_reach_gets_few_evictions_at_once_and_its_successor_gets_all(told: Told):
+    told.members.out_of_reach = "a"
+    keys = [f"a{number}" for number in range(100)]
+    told.of_all(keys)
+    assert len(told.members.under_way) == 16
+    told.members.moved["a"] = "b"
+    told.sweep_after(0.2)
+    assert told.members.under_way[16:] == [("b", keys)]
+
+
 def test_closing_sends_what_waits_and_ends_all(told: Told):
     answers = [told.of("a1"), told.of("a2")]
     told.closed = True
@@ -196,10 +210,10 @@ def test_the_message_is_that_of_the_vectors(vector: dict[str, Any]):
 def test_members_drop_the_copies_of_many_keys(
     open_resilient: Open, client: HazelcastClient, monkeypatch: pytest.MonkeyPatch, members_are_new: bool
 ):
-    messages, evict_many = [], Evictor.evict_many
+    first_messages, evict_many = {}, Evictor.evict_many
 
     def counted(self: Evictor, member: Any, keys: Sequence[Data]) -> Any:
-        messages.append(len(keys))
+        first_messages.setdefault(member, len(keys))
         return evict_many(self, member, keys)
 
     monkeypatch.setattr(Evictor, "evict_many", counted)
@@ -210,10 +224,11 @@ def test_members_drop_the_copies_of_many_keys(
     for put in [stock.put_transient(key, "only in memory", 600) for key in keys]:
         put.result()
     connections = resilient.hazelcast._context.connection_manager.active_connections
-    eventually(lambda: len(connections) == 3)
+    partitions = resilient.hazelcast.partition_service
+    eventually(lambda: all(partitions.get_partition_owner(partitions.get_partition_id(key)) in connections for key in keys))
 
     for answer in resilient._operations("kv")._invalidations.of_all(keys).values():
         answer.result(60)
 
     assert stock.get_all(keys).result() == {}
-    assert sum(messages[:3]) == (len(keys) if members_are_new else 0)
+    assert sum(first_messages.values()) == (len(keys) if members_are_new else 0)

@@ -9,6 +9,7 @@ from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.rows import K
 from throughline.time_to_live import Ttl
+from throughline.wakeups import Wakeups
 from throughline.workers import on_new_thread
 
 V = TypeVar("V")
@@ -29,25 +30,26 @@ class AsyncResilientMap(Generic[V]):
 
     def __init__(self, operations: MapOperations[V]):
         self._operations = operations
+        self._wakeups = Wakeups()
 
     @property
     def name(self) -> str:
         return self._operations.settings.name
 
     async def put(self, key: object, value: V, ttl: Ttl = None) -> ServedBy:
-        return await asyncio.wrap_future(self._operations.put(key, value, ttl))
+        return await self._wakeups.result(self._operations.put(key, value, ttl))
 
     async def get(self, key: object) -> Reading[V]:
-        return await asyncio.wrap_future(self._operations.get(key))
+        return await self._wakeups.result(self._operations.get(key))
 
     async def remove(self, key: object) -> ServedBy:
-        return await asyncio.wrap_future(self._operations.remove(key))
+        return await self._wakeups.result(self._operations.remove(key))
 
     async def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> Decision[V]:
-        return await asyncio.wrap_future(self._operations.put_if_absent(key, value, ttl))
+        return await self._wakeups.result(self._operations.put_if_absent(key, value, ttl))
 
     async def replace(self, key: object, expected: V, value: V) -> Decision[V]:
-        return await asyncio.wrap_future(self._operations.replace(key, expected, value))
+        return await self._wakeups.result(self._operations.replace(key, expected, value))
 
     async def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         return await _aside(partial(self._operations.put_all, dict(entries)))

@@ -68,6 +68,10 @@ class Evictor:
         known = self._context.cluster_service.get_member(member)
         return known is not None and _ATTRIBUTE in known.attributes
 
+    def is_out_of_reach(self, member: UUID | None) -> bool:
+        """Tells whether this client should have a connection to the member, and has none."""
+        return bool(self._context.config.smart_routing) and self._context.connection_manager.get_connection(member) is None
+
     def evict(self, key: Data) -> Future[Sequence[int]]:
         return drop_copy(self._proxy, key).continue_with(lambda answer: answer.result() or [Evicted.DONE])
 

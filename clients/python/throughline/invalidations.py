@@ -32,6 +32,9 @@ _PATIENCE_SECONDS = 30.0
 # For each member, so that a frozen one does not use up the others' share.
 _MOST = 10_000
 
+# An owner that is out of reach is usually gone. Its evictions then hang or fail, and each error takes a millisecond to decode.
+_MOST_OUT_OF_REACH = 16
+
 _log = logging.getLogger("throughline")
 
 
@@ -147,7 +150,8 @@ class Invalidations:
                 calls.append(member.shared_call)
             else:
                 # The owner answers a single eviction only when its backups have, so these do not wait for each other.
-                singles = member.take(MOST_KEYS - member.single_calls)
+                most = _MOST_OUT_OF_REACH if self._evictor.is_out_of_reach(member.id) else MOST_KEYS
+                singles = member.take(max(0, most - member.single_calls))
                 member.single_calls += len(singles)
                 calls += [_Call(member, [evictions], is_shared=False) for evictions in singles]
         for call in calls:

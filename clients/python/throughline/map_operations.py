@@ -4,7 +4,7 @@ The two forms of the map, resilient_map.py and aio.py, only wait for these in th
 is checked, its member asked (cache_try.py), and where that is slow, its shard (lane.py, write_queues.py, shard.py).
 """
 
-import secrets
+import random
 import time
 from concurrent.futures import Future
 from functools import partial
@@ -51,6 +51,8 @@ class MapOperations(Generic[V]):
         self.settings = settings
         self.fallbacks = fallbacks
         self.serialization = serialization
+        # The system seeds it. Asking the system for each id would give up the GIL in every write.
+        self._ids = random.Random()
         self._conversions = Conversions(settings, serialization)
         self._stored = StoredValues(self._conversions, serialization, lambda: fallbacks.shards.values())
         self._cache = Cache(proxy, self._conversions, NearCopies.of(proxy, fallbacks.settings.overlay))
@@ -75,7 +77,7 @@ class MapOperations(Generic[V]):
     @registering_schemas
     def get(self, key: object) -> "Future[Reading[V]]":
         route = self._route(Verb.LOAD, key)
-        get = ResilientGet[V](route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
+        get: ResilientGet[V] = ResilientGet(route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
         return self._members.get(get.start(), route)
 
     @timed
@@ -207,7 +209,7 @@ class MapOperations(Generic[V]):
             )
         ttl_millis = time_to_live.PERMANENT if ttl is None else time_to_live.millis(ttl)
         fields = self._fields(route, value)
-        return DirectWrite(kind, route.operation, self.settings, value, expected, _new_id(kind), ttl_millis, fields)
+        return DirectWrite(kind, route.operation, self.settings, value, expected, _new_id(kind, self._ids), ttl_millis, fields)
 
 
 def _or_refused(call: Callable[[], Call[R]]) -> Call[R]:
@@ -217,7 +219,7 @@ def _or_refused(call: Callable[[], Call[R]]) -> Call[R]:
         return Call(None, partial(failed, refused))
 
 
-def _new_id(kind: Kind) -> int:
+def _new_id(kind: Kind, ids: random.Random) -> int:
     """Odd where a condition decides: what was written without one overwrites whatever came before it."""
-    random = secrets.randbits(63)
-    return random | 1 if kind.conditional else random & ~1
+    bits = ids.getrandbits(63)
+    return bits | 1 if kind.conditional else bits & ~1

@@ -1,6 +1,7 @@
 """The keys that this client reads from their shard for a while, because the cache may hold what was before."""
 
 import threading
+from collections import OrderedDict
 from typing import Callable, Dict, Optional
 
 from throughline.rows import Key
@@ -17,10 +18,10 @@ class Overlay:
         self._seconds = seconds
         self._clock = clock
         self._lock = threading.Lock()
-        # In the order of their ends, as all stay equally long.
-        self._until: Dict[Key, float] = {}
+        # In the order of their ends, as all stay equally long. A plain dict finds its first key only by skipping the deleted ones.
+        self._until: OrderedDict[Key, float] = OrderedDict()
         self._evicts: Dict[Key, int] = {}
-        self._reread: Dict[Key, float] = {}
+        self._reread: OrderedDict[Key, float] = OrderedDict()
 
     def __contains__(self, key: Key) -> bool:
         with self._lock:
