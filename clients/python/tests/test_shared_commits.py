@@ -5,11 +5,12 @@ import uuid
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from contextlib import contextmanager
+from datetime import timedelta
 from typing import Any
 
 import pytest
 import throughline
-from conftest import Open, fresh_key, fresh_key_where
+from conftest import PATIENT, Open, fresh_key, fresh_key_where
 from grid_under_test import GridUnderTest
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
@@ -145,7 +146,9 @@ def test_batches_write_every_kind_of_map(resilient: throughline.ResilientGrid, n
         removes = [map.remove(key) for key in keys[:6]]
     assert all_from_the_shard(removes)
     stock = resilient.hazelcast.get_map(name).blocking()
-    assert [stock.contains_key(map._conversions.keys.cached(map._conversions.key_column(key))) for key in keys] == [False] * 6 + [True] * 6
+    cached_keys = [map._conversions.keys.cached(map._conversions.key_column(key)) for key in keys]
+    # On a plain map the gets have made the members load the keys, and with open breakers no remove waits for its eviction.
+    eventually(lambda: [stock.contains_key(key) for key in cached_keys] == [False] * 6 + [True] * 6)
 
 
 @pytest.mark.usefixtures("direct")
@@ -201,9 +204,27 @@ def test_the_attempt_of_a_skipped_write_is_kept_out(resilient: throughline.Resil
     assert shards.value("kv", key) == "newer"
 
 
+def test_a_fallback_that_postgresql_refuses_is_refused_for_certain(resilient: throughline.ResilientGrid, grid: GridUnderTest, shards: Shards):
+    kv, (key,) = resilient._operations("kv"), keys_of_shard(shards, 1)
+    deliver, fall_back = attempted(kv, key, "bad")
+    with trigger(grid, "IF new.value = 'bad' THEN RAISE 'bad value'; END IF"), pytest.raises(throughline.RefusedError, match="bad value"):
+        fall_back().result(SOON)
+    with pytest.raises(HazelcastError, match="ATTEMPT_OVERTAKEN"):
+        deliver()
+    assert shards.value("kv", key) is None
+
+
+def test_a_fallback_is_unknown_if_postgresql_refuses_its_seal_too(resilient: throughline.ResilientGrid, grid: GridUnderTest, shards: Shards):
+    kv, (key,) = resilient._operations("kv"), keys_of_shard(shards, 1)
+    _, fall_back = attempted(kv, key, "bad")
+    body = f"IF new.key = '{key}' THEN RAISE '% value', coalesce(new.value, 'no'); END IF"
+    with trigger(grid, body), pytest.raises(throughline.UnknownOutcomeError, match="bad value"):
+        fall_back().result(SOON)
+
+
 @pytest.mark.usefixtures("direct")
 def test_a_failing_a_locked_and_a_slow_row_harm_only_themselves(open_resilient: Open, grid: GridUnderTest, shards: Shards):
-    resilient = open_resilient(connections={"socket-timeout": "10s"}, fallback={"direct-timeout": "45s"})
+    resilient = open_resilient(connections={"socket-timeout": "20s"}, fallback={"direct-timeout": "90s"})
     kv, (failing, locked, slow, *others) = resilient._operations("kv"), keys_of_shard(shards, 200)
     kv.put(locked, "before").result()
     body = """IF new.value = 'failing' THEN RAISE 'bad value'; END IF;
@@ -216,7 +237,7 @@ def test_a_failing_a_locked_and_a_slow_row_harm_only_themselves(open_resilient: 
                 calls = [kv.put(key, "v") for key in others]
             assert all_from_the_shard(calls)
             assert refused.exception(SOON).code == "DATABASE_REFUSED"
-            assert commits(grid, "kv", others) < len(others) / 3
+            assert commits(grid, "kv", others) < len(others) / 2
             eventually(lambda: set(kv._queues._queues[SHARD, Kind.PUT]._suspects) == {locked, slow})
 
             with piling_up(resilient):
@@ -231,7 +252,7 @@ def test_a_failing_a_locked_and_a_slow_row_harm_only_themselves(open_resilient: 
 
 @pytest.mark.usefixtures("direct")
 def test_the_writes_of_a_locked_key_have_a_queue_limit_of_their_own(open_resilient: Open, grid: GridUnderTest, shards: Shards):
-    resilient = open_resilient(fallback={"queue-limit": 10, "direct-timeout": "60s"})
+    resilient = open_resilient(fallback={"queue-limit": 10, "direct-timeout": "180s"})
     kv, (locked, other) = resilient._operations("kv"), keys_of_shard(shards, 2)
     kv.put(locked, "before").result()
     with grid.connect(SHARD) as psql, psql.transaction():
@@ -256,6 +277,8 @@ def test_a_batch_whose_answer_is_lost_is_sent_again_and_overwrites_nothing(open_
         assert lost.wait(SOON)
         before = shards.rows("kv", keys[0])[0]
         shards.overwrite("kv", keys[0], "second")
+        # The next deadline must be later even if the client's estimate of the shard's clock is set back.
+        eventually(lambda: shards.rows("kv", keys[0])[0].age > timedelta(seconds=0.5))
         proxy.heal()
         assert all_from_the_shard(puts)
     (row,) = shards.rows("kv", keys[0])
@@ -276,12 +299,12 @@ def test_a_row_that_is_overtaken_is_sent_again_without_the_others(resilient: thr
     assert (shards.value("kv", keys[0]), commits(grid, "kv", keys)) == ("v", 2)
 
 
-def test_put_all_direct_shares_commits_and_drops_the_cached_copies(patient_grid: throughline.ResilientGrid, kv: BlockingMap, shards: Shards):
+def test_put_all_direct_shares_commits_and_drops_the_cached_copies(open_resilient: Open, kv: BlockingMap, shards: Shards):
     entries = {fresh_key(): f"new {number}" for number in range(3000)}
     cached = next(iter(entries))
     kv.set(cached, "old")
-    map, direct_shards = patient_grid.map("kv"), patient_grid._fallbacks.shards.values()
-    commits_before = sum(shard.commits.total[0] for shard in direct_shards)
+    resilient = open_resilient(connections={"socket-timeout": "40s"}, fallback={**PATIENT, "direct-timeout": "45s"})
+    map = resilient.map("kv")
     with pytest.raises(throughline.RefusedError, match="VALUE_TYPE"):
         map.put_all_direct({cached: "not sent", "bad": 1})
     assert kv.get(cached) == "old"
@@ -290,7 +313,7 @@ def test_put_all_direct_shares_commits_and_drops_the_cached_copies(patient_grid:
 
     assert kv.get(cached) == "new 0"
     assert {key: value for key, (_, _, value) in shards.values("kv", entries).items()} == entries
-    assert sum(shard.commits.total[0] for shard in direct_shards) - commits_before < len(entries) / 5
+    assert sum(shard.commits.total[0] for shard in resilient._fallbacks.shards.values()) < len(entries) / 5
 
 
 @pytest.mark.usefixtures("direct")

@@ -97,6 +97,7 @@ class Patience:
         set_aside: its batch has failed, so it may be the write that is slow.
         met_lock_without_holder: it has met a lock whose holder was not to be found.
         met_duplicate: it has met a unique violation.
+        refusal: PostgreSQL's error for its row. All that is left to do then is to seal out its earlier copies.
         handed_over: what was sent so far, while a write changes lanes.
     """
 
@@ -111,6 +112,7 @@ class Patience:
         self.set_aside = False
         self.met_lock_without_holder = False
         self.met_duplicate = False
+        self.refusal: Optional[psycopg.Error] = None
         self.handed_over: Optional[Copies] = None
 
     def move_to(self, shard: str) -> None:

@@ -400,7 +400,9 @@ class DirectShard:
         spread = self.spread(write.map, copies)
         sent = DirectCopy(write, deadline, seal, forgotten_from(copies.first_sent - spread.behind))
         try:
-            (reply,) = self.write_copies(connection, [sent], self._time_limit_millis, statements.LOCK_LIMIT_MILLIS)
+            (reply,) = self.write_copies(
+                connection, [sent], self._time_limit_millis, statements.LOCK_LIMIT_MILLIS, only_seal=patience.refusal is not None
+            )
         except psycopg.Error as failure:
             patience.note(failure)
             kind = FailureKind.of_write(failure, connection.info.transaction_status)
@@ -412,7 +414,11 @@ class DirectShard:
                     # MERGE fails so if another session inserts the same key at that moment. The next try finds that row.
                     patience.met_duplicate = True
                     return None
-                raise patience.refused_by_database(failure, seal) from failure
+                if seal and patience.refusal is None:
+                    # The error has undone the seal too. A seal by itself makes the outcome certain.
+                    patience.refusal = failure
+                    return None
+                raise patience.refused_by_database(patience.refusal or failure, seal) from failure
             if kind is FailureKind.MAYBE_STORED:
                 copies.lost()
             elif is_wait_for_switch(failure) or self.refresh_if_not_served(write.map, failure):
@@ -475,12 +481,17 @@ class DirectShard:
         if self._grid and connection.checked and not self._grid.enabled.is_set():
             self._grid.refresh()
 
-    def write_copies(self, connection: ShardConnection, copies: Sequence[DirectCopy], time_limit: int, lock_limit: int) -> List[Reply]:
-        """Sends one transaction, and returns a reply for each copy. The limits are in milliseconds. Raises psycopg.Error."""
+    def write_copies(
+        self, connection: ShardConnection, copies: Sequence[DirectCopy], time_limit: int, lock_limit: int, only_seal: bool = False
+    ) -> List[Reply]:
+        """Sends one transaction, and returns a reply for each copy. The limits are in milliseconds. Raises psycopg.Error.
+
+        If it only seals, the replies are those of a map that is left to the members.
+        """
         first = copies[0].write
         connection.warned = False
         # A remove has no value that an interceptor could change.
-        condition = "false" if first.value is None else self._marks.condition(connection)
+        condition = "true" if only_seal else "false" if first.value is None else self._marks.condition(connection)
         begin = write_statements.begin(copies, self._guard, condition, connection.checked and not first.map.shape, time_limit, lock_limit)
         writes = write_statements.rows(copies, self.max_skew)
         results = connection.in_one_round_trip([*begin, *writes, *write_statements.commit(first.map, self._guard)])
@@ -521,6 +532,8 @@ class DirectShard:
         if found is Verdict.NOT_REPLICATED:
             raise patience.not_replicated(reply.obstacle, copies.may_arrive)
         if found is Verdict.LEFT_TO_MEMBERS:
+            if patience.refusal:
+                raise patience.refused_by_database(patience.refusal, self._guard.enforced and not reply.durable) from patience.refusal
             raise patience.left_to_members()
         if found is Verdict.ALTERED:
             raise patience.altered()
