@@ -24,7 +24,7 @@ from throughline.write_queues import WriteQueues
 from conftest import fresh_key
 from grid_under_test import GridUnderTest
 from shards import Shards
-from test_overload import held_row
+from test_overload import await_hanging_client, held_row
 
 
 class Member:
@@ -142,6 +142,7 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
         if shard_is_slow:
             with held_row(grid, shards, key):
                 removed = remove()
+                await_hanging_client(grid, shards, key)
                 with pytest.raises(TimeoutError):
                     removed.result(0.4)
         else:

@@ -44,6 +44,13 @@ def held_row(grid: GridUnderTest, shards: Shards, key: str) -> Iterator[None]:
             connection.execute("DROP FUNCTION IF EXISTS kv.wait_for_ever CASCADE")
 
 
+def await_hanging_client(grid: GridUnderTest, shards: Shards, key: str) -> None:
+    """Waits until a client's own write hangs at the held row. A member's does not count."""
+    query = "SELECT FROM pg_stat_activity WHERE wait_event = 'advisory' AND application_name = 'throughline resilient client'"
+    with grid.superuser(shards.owner(key)) as connection:
+        eventually(lambda: connection.execute(query).rowcount > 0)
+
+
 @contextmanager
 def no_timeouts(resilient: throughline.ResilientGrid) -> Iterator[None]:
     """No call gives up on the cache until this ends."""
@@ -58,17 +65,14 @@ def no_timeouts(resilient: throughline.ResilientGrid) -> Iterator[None]:
 def test_an_operation_past_the_queue_limit_ends_at_once(
     open_resilient: Open, grid: GridUnderTest, key: str, shards: Shards
 ):
-    resilient = open_resilient(fallback={"connections": 1, "queue-limit": 2})
+    resilient = open_resilient(connections={"socket-timeout": "40s"}, fallback={"connections": 1, "queue-limit": 2, "direct-timeout": "45s"})
     map = resilient.map("kv")
-    map.put(key, "before")
+    map.remove(key)
     lane = resilient._fallbacks.lanes[shards.owner(key)].writes
     with ThreadPoolExecutor(8) as threads:
         with held_row(grid, shards, key):
             waiting = [threads.submit(map.remove, key) for _ in range(3)]
-            until = time.monotonic() + 10
-            while not lane.is_full:
-                assert time.monotonic() < until
-                time.sleep(0.005)
+            eventually(lambda: lane.is_full)
             with pytest.raises(throughline.RefusedError) as refused:
                 map.remove(key)
             assert not any(answer.done() for answer in waiting), "at once, and not after the wait for the row"
@@ -81,12 +85,12 @@ def test_an_operation_past_the_queue_limit_ends_at_once(
                 *let_in, beyond = (map._operations.put(key, "late") for _ in range(3))
             waiting += let_in
             with pytest.raises(throughline.UnknownOutcomeError) as unknown:
-                beyond.result(10)
+                beyond.result(60)
             assert unknown.value.code == "OVERLOADED"
             assert "the cache gave no answer, and 2 writes" in str(unknown.value)
             with pytest.raises(throughline.RefusedError, match="OVERLOADED"):
                 map.put(key, "not even attempted")
-        assert [answer.exception(10) for answer in waiting] == [None] * 5
+        assert [answer.exception(60) for answer in waiting] == [None] * 5
     assert map.remove(key) is ServedBy.SHARD
     shards.assert_written_directly("kv", key, None)
 
@@ -112,9 +116,11 @@ def test_a_slow_shard_is_not_its_members_fault(open_resilient: Open, grid: GridU
     with ThreadPoolExecutor(8) as threads:
         with held_row(grid, shards, key):
             puts = [threads.submit(map.put, key, f"put {number}") for number in range(6)]
-            time.sleep(1)
+            await_hanging_client(grid, shards, key)
+            eventually(lambda: resilient._fallbacks.lanes[shards.owner(key)].writes._taken >= len(puts))
+            time.sleep(0.4)
             assert not any(put.done() for put in puts)
         for put in puts:
-            put.result(10)
+            put.result(60)
     assert resilient._fallbacks.breakers.open == 0
     eventually(lambda: map.put(key, "after") is ServedBy.CACHE)
