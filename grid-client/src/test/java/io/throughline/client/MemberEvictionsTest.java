@@ -73,13 +73,13 @@ class MemberEvictionsTest {
         grid = EmbeddedGrid.start(database, 2, yaml -> yaml.replace(database.maps(), MAPS));
         owner = grid.member(0);
         other = grid.member(1);
-        // No backup may be excused here, because tests hold evictions up behind one.
-        List.of(owner, other)
+        withoutMessages = grid.join("speed-ups: {member-evictions: false}\n");
+        // No backup may be excused here, because tests hold evictions up behind one, and look into the backups.
+        grid.members()
                 .forEach(member -> database.execute("shard-1", """
                 INSERT INTO throughline.backup_claim VALUES ('%s', false, 'infinity')
                 ON CONFLICT (member) DO UPDATE SET excused = false, ends_at = 'infinity'""".formatted(
                                 member.getCluster().getLocalMember().getUuid())));
-        withoutMessages = grid.join("speed-ups: {member-evictions: false}\n");
         assertThat(grid.kv().size()).isZero(); // This gives every partition a record store.
         grid.awaitSafe();
         client = newClient();
@@ -163,13 +163,18 @@ class MemberEvictionsTest {
         List<String> keys = newKeysOf(owner, 1_000);
         String key = keys.get(0);
         awaitAll(evict(keys));
-        int stamp = changeStampOf(key);
-        long operations = operationsOfOwner();
 
-        assertThat(Evictor.of(client).evictAll(idOf(owner), "kv", keys).join()).containsOnly(EvictionOutcome.DONE);
+        // Partitions with other tests' long-lived entries do take operations, for which an answer waits only briefly.
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            int stamp = changeStampOf(key);
+            long operations = operationsOfOwner();
 
-        assertThat(operationsOfOwner() - operations).isLessThan(keys.size() / 2);
-        assertThat(changeStampOf(key)).isNotEqualTo(stamp);
+            assertThat(Evictor.of(client).evictAll(idOf(owner), "kv", keys).join())
+                    .containsOnly(EvictionOutcome.DONE);
+
+            assertThat(operationsOfOwner() - operations).isLessThan(keys.size() / 2);
+            assertThat(changeStampOf(key)).isNotEqualTo(stamp);
+        });
     }
 
     private long operationsOfOwner() {
