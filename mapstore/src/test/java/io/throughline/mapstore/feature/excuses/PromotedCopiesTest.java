@@ -3,11 +3,17 @@ package io.throughline.mapstore.feature.excuses;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.config.Config;
+import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.table.ChangeNotes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -49,5 +55,50 @@ class PromotedCopiesTest {
             assertThat(inherited).extracting(kv::get).containsOnly("new");
             assertThat(own).extracting(kv::get).containsOnly("old");
         }
+    }
+
+    /** The long time to live keeps the old copies alive until the promotion, and the lock keeps a new lease from dropping them. */
+    @Test
+    void excused_backups_serve_no_old_entry_of_a_map_with_keep_for_after_their_promotion(GridDatabase database)
+            throws SQLException {
+        String settings = "  kept: {value-format: text, keep-for: 1h}\nfallback: {overlay: 30s}\npartitions: 61\n";
+        try (EmbeddedGrid grid =
+                        EmbeddedGrid.start(database, 3, yaml -> yaml + settings, PromotedCopiesTest::withLongTtl);
+                Connection connection = database.connect("shard-1");
+                Statement statement = connection.createStatement()) {
+            IMap<String, String> kept = grid.member(0).getMap("kept");
+            kept.set("first", "assigns the partitions");
+            grid.awaitSafe();
+            HazelcastInstance owner = grid.member(2);
+            String key = grid.keyOn(owner, "shard-1");
+            int partition = Partitions.of(owner, key);
+            List<PartitionStateManager> backups = List.of(partitionsOf(grid.member(0)), partitionsOf(grid.member(1)));
+            statement.execute("BEGIN; LOCK TABLE throughline.change");
+            kept.set(key, "old");
+
+            // A member holds back the backups of a migrating partition, and is excused for that.
+            backups.forEach(backup -> await().until(() -> backup.trySetMigratingFlag(partition)));
+            kept.set(key, "old");
+            assertThat(grid.meters().counter("throughline.backups.excused").count())
+                    .isPositive();
+            backups.forEach(backup -> backup.clearMigratingFlag(partition));
+            // Held backups arrive in the end, so SQL stands for a put that is lost with its owner. The feed does not
+            // report it.
+            database.execute("shard-1", ChangeNotes.OF_MEMBER + "; UPDATE kept.entries SET value = 'new'");
+            grid.kill(owner);
+
+            assertThat(kept.get(key)).isEqualTo("new");
+        }
+    }
+
+    private static void withLongTtl(Config config) {
+        config.addMapConfig(new MapConfig("kept").setBackupCount(2).setTimeToLiveSeconds(30));
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", "36");
+        config.setProperty("hazelcast.operation.backup.timeout.millis", "30000");
+    }
+
+    private static PartitionStateManager partitionsOf(HazelcastInstance member) {
+        return ((InternalPartitionServiceImpl) Partitions.engine(member).getPartitionService())
+                .getPartitionStateManager();
     }
 }
