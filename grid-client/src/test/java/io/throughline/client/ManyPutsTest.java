@@ -3,6 +3,8 @@ package io.throughline.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.UnknownOutcomeException;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -77,30 +79,32 @@ class ManyPutsTest {
                 .containsExactly("16 true");
     }
 
+    private void onShard(String sql) throws SQLException {
+        try (Connection psql =
+                        grid.shards().connect(grid.shards().shard("shard-1").primary());
+                Statement statement = psql.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
     @Test
     void a_row_that_fails_the_message_of_its_partition_is_refused_and_the_others_are_stored() throws SQLException {
         List<String> keys = keysOfOnePartition(8);
         Map<String, String> entries = entries(keys, "good ");
         entries.put(keys.get(3), "not welcome");
-        try (Connection psql =
-                        grid.shards().connect(grid.shards().shard("shard-1").primary());
-                Statement statement = psql.createStatement()) {
-            statement.execute("ALTER TABLE kv.entries ADD CONSTRAINT welcome CHECK (value <> 'not welcome') NOT VALID");
-            try {
-                Map<String, Outcome<ServedBy>> outcomes = kv.putEach(entries);
-
-                assertThat(outcomes).allSatisfy((key, outcome) -> {
-                    if (key.equals(keys.get(3))) {
-                        assertThat(outcome.failure())
-                                .isInstanceOf(RefusedException.class)
-                                .hasMessageContainingAll("welcome", key);
-                    } else {
-                        assertThat(outcome.failure()).isNull();
-                    }
-                });
-            } finally {
-                statement.execute("ALTER TABLE kv.entries DROP CONSTRAINT welcome");
-            }
+        onShard("ALTER TABLE kv.entries ADD CONSTRAINT welcome CHECK (value <> 'not welcome') NOT VALID");
+        try {
+            assertThat(kv.putEach(entries)).allSatisfy((key, outcome) -> {
+                if (key.equals(keys.get(3))) {
+                    assertThat(outcome.failure())
+                            .isInstanceOf(RefusedException.class)
+                            .hasMessageContainingAll("welcome", key);
+                } else {
+                    assertThat(outcome.failure()).isNull();
+                }
+            });
+        } finally {
+            onShard("ALTER TABLE kv.entries DROP CONSTRAINT welcome");
         }
         entries.remove(keys.get(3));
         assertThat(TestClient.rows(grid, keys)).isEqualTo(entries);
@@ -109,20 +113,39 @@ class ManyPutsTest {
     @Test
     void a_message_of_which_nothing_was_stored_is_refused_and_not_unknown() throws SQLException {
         List<String> keys = keysOfOnePartition(4);
-        try (Connection psql =
-                        grid.shards().connect(grid.shards().shard("shard-1").primary());
-                Statement statement = psql.createStatement()) {
-            // This also refuses a seal, so the shard could not make the outcome certain.
-            statement.execute("ALTER TABLE kv.entries ADD CONSTRAINT closed CHECK (partition <> "
-                    + partitionOf(keys.get(0)) + ") NOT VALID");
-            try {
-                assertThat(kv.putEach(entries(keys, "none ")).values())
-                        .extracting(Outcome::failure)
-                        .hasOnlyElementsOfType(RefusedException.class)
-                        .doesNotContainNull();
-            } finally {
-                statement.execute("ALTER TABLE kv.entries DROP CONSTRAINT closed");
-            }
+        // This also refuses a seal, so the shard could not make the outcome certain.
+        onShard("ALTER TABLE kv.entries ADD CONSTRAINT closed CHECK (partition <> " + partitionOf(keys.get(0))
+                + ") NOT VALID");
+        try {
+            // For two write timeouts after it has gained a partition, a member calls no failure certain (MigrationRetries).
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThat(kv.putEach(entries(keys, "none ")).values())
+                            .extracting(Outcome::failure)
+                            .hasOnlyElementsOfType(RefusedException.class)
+                            .doesNotContainNull());
+        } finally {
+            onShard("ALTER TABLE kv.entries DROP CONSTRAINT closed");
+        }
+    }
+
+    @Test
+    void a_value_that_a_trigger_has_changed_is_not_reported_as_written() throws SQLException {
+        List<String> keys = keysOfOnePartition(4);
+        Map<String, String> entries = entries(keys, "kept ");
+        entries.put(keys.get(2), "change me");
+        onShard("""
+                CREATE FUNCTION kv.change() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.value = ''changed''; RETURN NEW; END';
+                CREATE TRIGGER change BEFORE INSERT ON kv.entries FOR EACH ROW WHEN (NEW.value = 'change me') EXECUTE FUNCTION kv.change()""");
+        try {
+            assertThat(kv.putEach(entries))
+                    .extractingByKey(keys.get(2))
+                    .extracting(Outcome::failure)
+                    .isInstanceOfSatisfying(
+                            UnknownOutcomeException.class,
+                            unknown -> assertThat(unknown.code()).isEqualTo(ErrorCode.WRITE_ALTERED));
+        } finally {
+            onShard("DROP FUNCTION kv.change() CASCADE");
         }
     }
 

@@ -108,8 +108,9 @@ final class LoadCommandTest {
     @CsvSource({"--require-rate,9", "--seed=1,0"})
     void plain_clients_miss_the_rate_while_a_member_is_frozen_which_fails_the_load_only_on_request(
             String option, int exitCode) {
+        // Only the frozen member's third of the puts waits. A freeze of 3 s would put their mean just at the limit.
         Run run = Run.load(
-                grid, "--rate=100", "--read-share=0", "--duration=9s", "--warm-up=0s", "--freeze-member", option);
+                grid, "--rate=200", "--read-share=0", "--duration=12s", "--warm-up=0s", "--freeze-member", option);
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
         assertThat(run.err()).contains("is frozen.", "is resumed.");
         assertThat(run.out())

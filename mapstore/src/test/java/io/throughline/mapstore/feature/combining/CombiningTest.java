@@ -469,7 +469,7 @@ class CombiningTest {
     /** Returns when the calls have waited for long enough that a run may overwrite them. */
     private List<CompletionStage<?>> onceOld(List<? extends CompletionStage<?>> sent) {
         kv.isLocked(key);
-        await().pollDelay(Duration.ofMillis(150)).until(() -> true);
+        await().pollDelay(Duration.ofMillis(400)).until(() -> true);
         return List.copyOf(sent);
     }
 
