@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,14 @@ final class TableReads {
 
     /** What comes meanwhile waits, and is read together; behind a connection that hangs there is another one. */
     private static final int QUERIES_AT_ONCE = 2;
+
+    /**
+     * A query costs about the same for one key as for this many. After one with fewer, the next waits for company for two query times, or busy
+     * cores would do little else. A lone caller never waits.
+     */
+    private static final int ENOUGH = 32;
+
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Table table;
     private final DirectShard shard;
@@ -105,7 +114,11 @@ final class TableReads {
         }
         List<PendingRead> reads = nextWith(read);
         try {
+            long begun = System.nanoTime();
             readOrFail(reads, false);
+            if (reads.size() > 1 && reads.size() < ENOUGH) {
+                LockSupport.parkNanos(Math.min(2 * (System.nanoTime() - begun), LONGEST_PAUSE_NANOS));
+            }
         } catch (RowLockedException locked) {
             read.heldUp(reads);
             throw locked;
