@@ -13,17 +13,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The puts of one call, in groups that start together. {@link SideBySide} limits the groups under way. For one thread. */
+/** The puts of one call, in groups that start together. {@link SideBySide} limits the puts under way. For one thread. */
 final class ManyPuts {
 
-    /** All groups under way must be stored within {@code fallback.cache-timeout}. */
     private static final int MOST_PUTS = 16;
 
-    private static final int MOST_BYTES = 64 << 10;
+    /** A larger value counts as several puts. */
+    private static final int BYTES_OF_A_PUT = 4 << 10;
+
+    private static final int MOST_BYTES = MOST_PUTS * BYTES_OF_A_PUT;
+
+    /** The puts under way must be stored within {@code fallback.cache-timeout}, yet be enough to fill the members' commits. */
+    private static final int PUTS_FOR_EACH_PLACE = 8;
 
     private final Fallbacks fallbacks;
     private final List<ResilientPut> all = new ArrayList<>();
-    private final SideBySide<Group, Void> groups;
+    private final List<Group> groups = new ArrayList<>();
     private final Function<DirectOperation, Object> groupedBy;
     private final Consumer<List<ResilientPut>> start;
     private final Map<Object, Group> filling = new HashMap<>();
@@ -31,7 +36,6 @@ final class ManyPuts {
     /** @param groupedBy must separate the shards at least */
     ManyPuts(Fallbacks fallbacks, Function<DirectOperation, Object> groupedBy, Consumer<List<ResilientPut>> start) {
         this.fallbacks = fallbacks;
-        this.groups = new SideBySide<>(fallbacks);
         this.groupedBy = groupedBy;
         this.start = start;
     }
@@ -44,7 +48,7 @@ final class ManyPuts {
         if (group == null || group.puts.size() == MOST_PUTS || group.bytes + operation.bytes() > MOST_BYTES) {
             group = new Group();
             filling.put(name, group);
-            groups.add(group, operation.shard(), group::start, group::refuse);
+            groups.add(group);
         }
         all.add(put);
         group.puts.add(put);
@@ -54,7 +58,11 @@ final class ManyPuts {
 
     /** Must be called once. Each put's result completes, also if it is never sent. */
     void start() {
-        groups.start()
+        SideBySide<Group, Void> inTurn = new SideBySide<>(fallbacks, PUTS_FOR_EACH_PLACE);
+        for (Group group : groups) {
+            inTurn.add(group, group.puts.get(0).operation().shard(), group::start, group::refuse, group.weight());
+        }
+        inTurn.start()
                 .forEach((group, ended) -> Stages.whenDone(ended, (done, failure) -> {
                     if (failure != null) {
                         group.puts.forEach(put -> put.result().completeExceptionally(failure));
@@ -76,6 +84,10 @@ final class ManyPuts {
         private final List<ResilientPut> puts = new ArrayList<>();
         private final List<CompletableFuture<ServedBy>> outcomes = new ArrayList<>();
         private long bytes;
+
+        int weight() {
+            return (int) Math.max(puts.size(), Math.min(MOST_PUTS, bytes / BYTES_OF_A_PUT));
+        }
 
         CompletableFuture<Void> start() {
             start.accept(puts);

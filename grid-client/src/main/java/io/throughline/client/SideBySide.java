@@ -33,26 +33,38 @@ final class SideBySide<K, T> {
             Supplier<CompletableFuture<T>> operation,
             Refusal refusal,
             CompletableFuture<T> result,
-            boolean inProgress) {}
+            boolean inProgress,
+            int places) {}
 
     /** At each shard. */
     private static final int AT_ONCE = 64;
 
     private final Fallbacks fallbacks;
+    private final int scale;
     private final Map<K, CompletableFuture<T>> results = new LinkedHashMap<>();
     private final Map<String, Row> rows = new ConcurrentHashMap<>();
 
     SideBySide(Fallbacks fallbacks) {
+        this(fallbacks, 1);
+    }
+
+    /** @param scale multiplies the places, for operations that take several */
+    SideBySide(Fallbacks fallbacks, int scale) {
         this.fallbacks = fallbacks;
+        this.scale = scale;
     }
 
     /** @param operation begins it */
     void add(K key, String shard, Supplier<CompletableFuture<T>> operation, Refusal refusal) {
+        add(key, shard, operation, refusal, 1);
+    }
+
+    void add(K key, String shard, Supplier<CompletableFuture<T>> operation, Refusal refusal, int places) {
         CompletableFuture<T> result = new CompletableFuture<>();
         if (results.putIfAbsent(key, result) == null) {
             rows.computeIfAbsent(shard, name -> new Row())
                     .waiting
-                    .add(new Waiting<>(operation, refusal, result, false));
+                    .add(new Waiting<>(operation, refusal, result, false, places));
         }
     }
 
@@ -74,7 +86,7 @@ final class SideBySide<K, T> {
             Supplier<CompletableFuture<T>> operation,
             Refusal refusal,
             boolean inProgress) {
-        rows.computeIfAbsent(shard, name -> new Row()).join(new Waiting<>(operation, refusal, result, inProgress));
+        rows.computeIfAbsent(shard, name -> new Row()).join(new Waiting<>(operation, refusal, result, inProgress, 1));
     }
 
     /** One that need not be sent. */
@@ -99,7 +111,7 @@ final class SideBySide<K, T> {
         private final FallbackConfig config = fallbacks.config();
         private final Queue<Waiting<T>> waiting = new ArrayDeque<>();
         /** Half of the lane's queue is left to others. */
-        private final int places = Math.min(AT_ONCE, config.connections() + config.queueLimit() / 2);
+        private final int places = scale * Math.min(AT_ONCE, config.connections() + config.queueLimit() / 2);
 
         private int free = places;
         private boolean starting;
@@ -138,7 +150,7 @@ final class SideBySide<K, T> {
             if (next == null) {
                 starting = false;
             } else {
-                free--;
+                free -= next.places;
             }
             return next;
         }
@@ -171,7 +183,7 @@ final class SideBySide<K, T> {
 
         private void end(Waiting<T> ended, @Nullable T result, @Nullable Throwable failure) {
             synchronized (this) {
-                free++;
+                free += ended.places;
             }
             if (failure == null) {
                 ended.result.complete(result);

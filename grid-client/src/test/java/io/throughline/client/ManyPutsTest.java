@@ -3,12 +3,12 @@ package io.throughline.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.throughline.mapstore.ErrorCode;
-import io.throughline.mapstore.UnknownOutcomeException;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
 import io.micrometer.core.instrument.DistributionSummary;
+import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.member.SharedGrid;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -117,13 +117,15 @@ class ManyPutsTest {
         onShard("ALTER TABLE kv.entries ADD CONSTRAINT closed CHECK (partition <> " + partitionOf(keys.get(0))
                 + ") NOT VALID");
         try {
-            // For two write timeouts after it has gained a partition, a member calls no failure certain (MigrationRetries).
+            // For two write timeouts after it has gained a partition, a member calls no failure certain
+            // (MigrationRetries).
             await().atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(500))
-                    .untilAsserted(() -> assertThat(kv.putEach(entries(keys, "none ")).values())
-                            .extracting(Outcome::failure)
-                            .hasOnlyElementsOfType(RefusedException.class)
-                            .doesNotContainNull());
+                    .untilAsserted(
+                            () -> assertThat(kv.putEach(entries(keys, "none ")).values())
+                                    .extracting(Outcome::failure)
+                                    .hasOnlyElementsOfType(RefusedException.class)
+                                    .doesNotContainNull());
         } finally {
             onShard("ALTER TABLE kv.entries DROP CONSTRAINT closed");
         }

@@ -80,7 +80,7 @@ class ShardDownTest {
                     .as("no storm")
                     .isLessThanOrEqualTo(3);
 
-            assertEachTellsItsOwn(kv, sick.subList(0, 200), healthy);
+            assertEachTellsItsOwn(kv, sick, healthy);
 
             grid.shards().resume(primary);
             await().atMost(Duration.ofSeconds(30))
