@@ -59,11 +59,25 @@ class GridUnderTest:
         for member in self.members:
             self._signal(member, signal.SIGKILL)
 
+    @contextmanager
+    def all_members_down(self) -> Iterator[None]:
+        """Kills the members, and holds the grid's supervisor meanwhile, which is their parent."""
+        member = self.member_pids[self.members[0]]
+        supervisor = int(subprocess.run(["ps", "-o", "ppid=", "-p", str(member)], capture_output=True, check=True).stdout)
+        self._signal_process(supervisor, signal.SIGSTOP)
+        try:
+            self.kill_members()
+            yield
+        finally:
+            self._signal_process(supervisor, signal.SIGCONT)
+
     def _signal(self, member: str, number: signal.Signals) -> None:
-        """Ids are given again: this one must still be a member of this grid."""
-        pid = self.member_pids[member]
+        self._signal_process(self.member_pids[member], number)
+
+    def _signal_process(self, pid: int, number: signal.Signals) -> None:
+        """Ids are given again: this one must still belong to this grid."""
         command = subprocess.run(["ps", "-ww", "-o", "args=", "-p", str(pid)], capture_output=True, text=True).stdout
-        assert str(self.directory) in command, f"process {pid} is no member of {self.directory} any more: {command!r}"
+        assert str(self.directory) in command, f"process {pid} is no part of {self.directory} any more: {command!r}"
         os.kill(pid, number)
 
     @property
