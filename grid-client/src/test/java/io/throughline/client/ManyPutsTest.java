@@ -63,15 +63,21 @@ class ManyPutsTest {
         return client.hazelcast().getPartitionService().getPartition(key).getPartitionId();
     }
 
-    /** A member stores the single puts of a partition in turn, so only those of one message can share a commit. */
+    /** A single put would wait for the lock on its key, which Hazelcast's putAll ignores. */
     @Test
     void the_keys_of_a_partition_travel_in_one_message_and_each_row_remembers_its_attempt() {
         Map<String, String> entries = entries(keysOfOnePartition(16), "together ");
 
-        assertThat(kv.putAll(entries).values()).containsOnly(ServedBy.CACHE);
+        IMap<String, String> other = grid.client().getMap("kv");
+        String locked = entries.keySet().iterator().next();
+        other.lock(locked);
+        try {
+            assertThat(kv.putAll(entries).values()).containsOnly(ServedBy.CACHE);
+        } finally {
+            other.unlock(locked);
+        }
 
-        assertThat(grid.client().<String, String>getMap("kv").getAll(entries.keySet()))
-                .isEqualTo(entries);
+        assertThat(other.getAll(entries.keySet())).isEqualTo(entries);
         assertThat(grid.sql("shard-1")
                         .<String>column(
                                 "SELECT count(DISTINCT attempts[1]) || ' ' || (count(DISTINCT xmin::text) < 8) FROM kv.entries WHERE key = ANY (?)",
