@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import threading
+import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import islice
@@ -36,6 +37,16 @@ class Read:
 
 # What comes meanwhile waits, and is read together; behind a connection that hangs there is another one.
 _QUERIES_AT_ONCE = 2
+
+# A query costs about the same for one key as for this many.
+_ENOUGH = 32
+_LONGEST_PAUSE = 0.02
+
+
+def wait_for_company(keys: int, query_seconds: float) -> None:
+    """Holds back the query after a small one, or a busy client would do little else. A lone caller never waits."""
+    if 1 < keys < _ENOUGH:
+        time.sleep(min(2 * query_seconds, _LONGEST_PAUSE))
 
 
 class WaitingReads:

@@ -22,7 +22,7 @@ from throughline.lock_holders import lock_holders
 from throughline.operation import Operation, Verb
 from throughline.own_rights import Denial, OwnRights
 from throughline.read_only import ReadOnlyWatch
-from throughline.reads import Read, WaitingReads
+from throughline.reads import Read, WaitingReads, wait_for_company
 from throughline.routes import Placement, read_routes, refuse_if_restored
 from throughline.rows import Column, Key
 from throughline.sending import Sending
@@ -253,11 +253,13 @@ class DirectShard:
         waiting = self.waiting_reads(map)
         with waiting.queries:
             reads = waiting.next_with(read)
+            stopwatch = Stopwatch()
             try:
                 self._read(map, reads, awaits_lock=False)
             except RowLocked:
                 read.held_up = reads
                 raise
+            wait_for_company(len(reads), stopwatch.seconds)
 
     def _read(self, map: MapSettings, reads: List[Read], awaits_lock: bool) -> None:
         try:
