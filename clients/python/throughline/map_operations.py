@@ -4,7 +4,6 @@ The two forms of the map, resilient_map.py and aio.py, only wait for these in th
 is checked, its member asked (cache_try.py), and where that is slow, its shard (lane.py, write_queues.py, shard.py).
 """
 
-import random
 import time
 from concurrent.futures import Future
 from functools import partial
@@ -21,6 +20,7 @@ from throughline.fallbacks import Fallbacks, Route
 from throughline.invalidations import Invalidations
 from throughline.near_copies import NearCopies
 from throughline.operation import Verb, named
+from throughline.operation_ids import new_id
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.overlay import Overlay
 from throughline.resilient_get import ResilientGet
@@ -51,8 +51,6 @@ class MapOperations(Generic[V]):
         self.settings = settings
         self.fallbacks = fallbacks
         self.serialization = serialization
-        # The system seeds it. Asking the system for each id would give up the GIL in every write.
-        self._ids = random.Random()
         self._conversions = Conversions(settings, serialization)
         self._stored = StoredValues(self._conversions, serialization, lambda: fallbacks.shards.values())
         self._cache = Cache(proxy, self._conversions, NearCopies.of(proxy, fallbacks.settings.overlay))
@@ -209,7 +207,7 @@ class MapOperations(Generic[V]):
             )
         ttl_millis = time_to_live.PERMANENT if ttl is None else time_to_live.millis(ttl)
         fields = self._fields(route, value)
-        return DirectWrite(kind, route.operation, self.settings, value, expected, _new_id(kind, self._ids), ttl_millis, fields)
+        return DirectWrite(kind, route.operation, self.settings, value, expected, new_id(kind), ttl_millis, fields)
 
 
 def _or_refused(call: Callable[[], Call[R]]) -> Call[R]:
@@ -217,9 +215,3 @@ def _or_refused(call: Callable[[], Call[R]]) -> Call[R]:
         return call()
     except RefusedError as refused:
         return Call(None, partial(failed, refused))
-
-
-def _new_id(kind: Kind, ids: random.Random) -> int:
-    """Odd where a condition decides: what was written without one overwrites whatever came before it."""
-    bits = ids.getrandbits(63)
-    return bits | 1 if kind.conditional else bits & ~1
