@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Searches every interleaving of the lease (docs/internals/model.md). The traces are in this test's output. */
-@Tag("soak")
+@Tag("slow")
 class LeaseModelTest {
 
     private static final List<Property> PROMISES = List.of(BOUNDED_STALENESS, READ_YOUR_WRITES);
