@@ -2,6 +2,7 @@ import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.map.IMap;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.client.ResilientGrid;
@@ -58,12 +59,21 @@ final class Writes {
         client.getMap("prices").set(2, "4.50");
         client.getMap("customers").set(1L, new HazelcastJsonValue("{\"name\": \"Ada\"}"));
         client.getMap("products").set("tea", GenericRecordBuilder.compact("Product").setInt32("stock", 12).build());
+
+        IMap<String, String> notes = client.getMap("notes");
+        notes.set("permanent", "for ever");
+        notes.set("lasting", "for decades", DECADES.toDays(), TimeUnit.DAYS);
+        notes.set("idle", "while it is read", 0, TimeUnit.DAYS, DECADES.toDays(), TimeUnit.DAYS);
+        notes.set("long".repeat(600), "has a long key");
+        notes.set("evicted", "for a while");
+        notes.evict("evicted");
     }
 
     /** While the member is paused, the resilient maps write directly to the shards. */
     private static void writeResiliently(ResilientGrid grid, String member) throws Exception {
         ResilientMap<String> kv = grid.map("kv");
         ResilientMap<String> codes = grid.map("codes");
+        ResilientMap<String> notes = grid.map("notes");
         ResilientMap<Object> objects = grid.map("objects");
         ResilientKeyedMap<Long, String> orders = grid.map("orders-2026", Long.class);
         ResilientKeyedMap<Long, HazelcastJsonValue> customers = grid.map("customers", Long.class);
@@ -80,6 +90,7 @@ final class Writes {
         kv.remove("gone-1");
         kv.put("attempt-5", "past the cache, and new");
         codes.put("direct", "past the cache", DECADES);
+        notes.put("direct", "past the cache");
         objects.put("direct", 1.5);
         orders.remove(2L);
         customers.put(2L, new HazelcastJsonValue("{\"name\": \"Grace\", \"balance\": 7.5}"));

@@ -16,10 +16,12 @@ excluded-maps: ["scratch-*"]
 allowed-packages: [com.example]
 whole-map-calls: stored
 entry-ttl: memory
+semantics: cache
 speed-ups: {stacked-stores: true, early-loads: true, direct-hits: true, shared-commits: true, store-pool: true,
-  coalesced-writes: true, inline-backup-acks: true, prompt-migrations: true}
+  coalesced-writes: true, inline-backup-acks: true, prompt-migrations: true, combined-processors: true,
+  combined-writes: true, gathered-hits: true, member-reads: true, stacked-put-all: true}
 console: {enabled: true, show-values: true}
-connections: {pool-size: 6, connect-timeout: 3s, socket-timeout: 6s, start-timeout: 1m, tls: prefer}
+connections: {pool-size: 6, connect-timeout: 3s, socket-timeout: 6s, start-timeout: 1m, tls: prefer, channel-binding: prefer}
 write: {timeout: 20s, queue-limit: 10000, batch-limit: 128, on-degraded: refuse}
 read: {timeout: 20s, queue-limit: 10000, batch-limit: 128, lanes: 3, from: any}
 attempts: {max-clock-skew: 90s, tombstone-retention: 720h}
@@ -34,6 +36,7 @@ maps:
   codes: {value-format: text, entry-ttl: row}
   devices: {key-format: uuid, value-format: text}
   prices: {key-format: integer, value-format: text, read-from: primary, outside-writes: seen-at-once, keep-for: 6h}
+  notes: {key-format: any, value-format: any, semantics: plain}
   # The user's tables come last, because the first start has to leave them out.
   customers:
     table: customers
