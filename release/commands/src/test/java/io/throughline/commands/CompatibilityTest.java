@@ -6,16 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.throughline.cli.GridMain;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.member.MemberCommand;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,19 +36,22 @@ class CompatibilityTest {
     private static final Path LISTS = Path.of("../../docs/public");
     private static final Path SCHEMA = Path.of("../../config/throughline.schema.json");
 
-    private static final List<String> PACKAGES = List.of(
-            "io.throughline.mapstore", "io.throughline.client", "io.throughline.localpostgres", "io.throughline.tls");
-
     @Test
     void every_public_class_and_method_is_still_there() throws IOException {
-        assertNothingIsGone(
-                "java.txt",
-                new ClassFileImporter()
-                        .importPackages(PACKAGES).stream()
-                                .filter(type -> PACKAGES.contains(type.getPackageName()))
-                                .map(JavaClass::reflect)
-                                .filter(CompatibilityTest::isPublic)
-                                .flatMap(CompatibilityTest::signatures));
+        assertNothingIsGone("java.txt", JavaApi.lines());
+    }
+
+    /** The lists of the releases up to 0.3.0 lack the types that the public packages expose. This file was made from their classes. */
+    @Test
+    void the_exposed_types_have_the_members_that_they_were_released_with() throws IOException {
+        Set<String> today = JavaApi.lines().collect(Collectors.toSet());
+
+        assertThat(Files.readAllLines(Path.of("src/test/resources/exposed-up-to-0.3.0.txt")))
+                .isNotEmpty()
+                .filteredOn(member -> !today.contains(member))
+                .as(
+                        "released members that must stay. A record that gains a component keeps its earlier constructor too")
+                .isEmpty();
     }
 
     @Test
@@ -131,43 +129,6 @@ class CompatibilityTest {
         if (!today.equals(listed)) {
             Files.write(file, today);
         }
-    }
-
-    private static boolean isPublic(Class<?> type) {
-        Class<?> around = type.getEnclosingClass();
-        return Modifier.isPublic(type.getModifiers()) && (around == null || isPublic(around));
-    }
-
-    private static Stream<String> signatures(Class<?> type) {
-        Stream<String> supertypes = Stream.concat(
-                        Stream.ofNullable(type.getGenericSuperclass()), Arrays.stream(type.getGenericInterfaces()))
-                .filter(supertype -> supertype != Object.class)
-                .map(supertype -> "is " + supertype.getTypeName());
-        Stream<String> methods = Arrays.stream(type.getMethods())
-                .filter(method -> !method.isSynthetic() && isOurs(method))
-                .map(method -> method.toGenericString()
-                        .replace(method.getDeclaringClass().getTypeName() + ".", ""));
-        Stream<String> fields = Arrays.stream(type.getFields())
-                .map(field -> field.toGenericString().replace(type.getTypeName() + ".", ""));
-        return Stream.of(
-                        // Newer JDKs print "sealed", and JDK 17 does not.
-                        Stream.of(type.toGenericString().replace(" sealed ", " ")),
-                        supertypes,
-                        Arrays.stream(type.getConstructors()).map(Constructor::toGenericString),
-                        methods,
-                        fields)
-                .flatMap(identity())
-                .map(member -> shortened(type.getTypeName() + ": " + member));
-    }
-
-    private static boolean isOurs(Method method) {
-        return method.getDeclaringClass().getName().startsWith("io.throughline.")
-                && !Set.of("equals", "hashCode", "toString").contains(method.getName());
-    }
-
-    /** What is left can be read, and no caller notices the rest. */
-    private static String shortened(String signature) {
-        return signature.replaceAll("\\bjava\\.([a-z]+\\.)+|\\bio\\.throughline\\.|\\b(public|synchronized) ", "");
     }
 
     private static Stream<String> usage(CommandSpec command) {
