@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Grids that exist become secure. Each test starts members several times. */
 @ExtendWith(Grids.class)
 @ResourceLock(Grids.OWN)
-@Tag("soak")
+@Tag("slow")
 class SecuringTest {
 
     private final Launcher launcher;
@@ -73,7 +73,17 @@ class SecuringTest {
 
     @Test
     void under_load_no_call_fails_and_no_write_is_lost() throws IOException {
-        launch("up", "--detach", "--shards=1").expect(ExitCode.DONE);
+        secureUnderLoad(1);
+    }
+
+    @Test
+    @Tag("soak")
+    void the_same_holds_for_three_members() throws IOException {
+        secureUnderLoad(3);
+    }
+
+    private void secureUnderLoad(int members) throws IOException {
+        launch("up", "--detach", "--shards=1", "--members=" + members).expect(ExitCode.DONE);
         String before = Files.readString(directory.throughlineYaml());
         assertThat(grid("secure", "--dry-run").expect(ExitCode.DONE).out())
                 .contains("throughline_admin", "mode prefer");
@@ -86,7 +96,7 @@ class SecuringTest {
                     grid("secure", "--require", "--json").expect(ExitCode.NO).json();
             assertThat(refused.findValuesAsText("mode"))
                     .as("%s", refused)
-                    .hasSize(4)
+                    .hasSize(members + 1)
                     .containsOnly("prefer");
             assertThat(refused.findValuesAsText("plainMembers")).containsOnly("0");
             assertThat(refused.at("/members/0/unprotectedClients")).hasSize(1);
@@ -113,6 +123,7 @@ class SecuringTest {
     }
 
     @Test
+    @Tag("soak")
     void by_its_configuration_alone_the_operator_is_told_each_step() throws IOException {
         upOnPostgres();
         String before = Files.readString(directory.throughlineYaml());
@@ -140,6 +151,7 @@ class SecuringTest {
     }
 
     @Test
+    @Tag("soak")
     void a_stopped_grid_is_secured_after_a_question_and_stays_so() {
         upOnPostgres();
         launch("down").expect(ExitCode.DONE);
@@ -157,6 +169,7 @@ class SecuringTest {
     }
 
     @Test
+    @Tag("soak")
     void a_secure_grid_on_a_table_takes_another_by_a_rolling_restart() {
         assertThat(upOnPostgres("--secure", "--table=customers").out()).contains("  - Create the groups");
         assertThat(grid("get", "customers", "1").expect(ExitCode.DONE).out()).contains("Ada");

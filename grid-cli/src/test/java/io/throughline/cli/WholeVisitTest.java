@@ -48,7 +48,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(Grids.class)
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(Grids.OWN)
-@Tag("soak")
+@Tag("slow")
 class WholeVisitTest {
 
     private static final String ROLES = "SELECT string_agg(rolname, ',' ORDER BY rolname) FROM pg_roles";
@@ -77,8 +77,28 @@ class WholeVisitTest {
     }
 
     @Test
+    void what_worked_before_the_grid_came_works_while_it_comes_restarts_and_is_removed() throws Throwable {
+        visit(() -> steps(() -> theGridComes("--members 1 --table customers --table orders")));
+    }
+
+    @Test
+    @Tag("soak")
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void what_worked_before_the_grid_came_works_at_every_step() throws Throwable {
+    void the_same_holds_while_tables_are_added_and_restarts_fail() throws Throwable {
+        visit(() -> {
+            steps(() -> theGridComes("--table customers"));
+            whilePutsGoOn(
+                    1_000_000,
+                    this::aTableOfTheSameNameIsAdded,
+                    this::failedChecksStopNoMember,
+                    this::aMemberThatDoesNotComeBackEndsTheRestart,
+                    this::anInterruptedRestartLeavesNoMemberStopped);
+            steps(this::aTableIsAddedToTheStoppedGrid);
+        });
+    }
+
+    /** @param beginning leaves a grid of one member that serves the tables customers and orders */
+    private void visit(Executable beginning) throws Throwable {
         String schema = shop.dump("--schema-only", "--create");
         String roles = shop.one(ROLES);
         shop.asOwner("INSERT INTO customers VALUES (0, 0)");
@@ -87,14 +107,7 @@ class WholeVisitTest {
                 SteadyWriter application = new SteadyWriter(number -> sql.execute(
                         "UPDATE customers SET visits = visits + 1 WHERE id = 0; INSERT INTO orders VALUES (202601000000 + "
                                 + number + ")"))) {
-            steps(this::theGridComes);
-            whilePutsGoOn(
-                    1_000_000,
-                    this::aTableOfTheSameNameIsAdded,
-                    this::failedChecksStopNoMember,
-                    this::aMemberThatDoesNotComeBackEndsTheRestart,
-                    this::anInterruptedRestartLeavesNoMemberStopped);
-            steps(this::aTableIsAddedToTheStoppedGrid);
+            beginning.execute();
             whilePutsGoOn(2_000_000, this::aSingleMemberRestartsWithANewMap);
             steps(this::theGridIsRemoved);
 
@@ -137,8 +150,8 @@ class WholeVisitTest {
         }
     }
 
-    private void theGridComes() {
-        String up = "up --detach --yes --postgres " + shop.url() + " --table customers";
+    private void theGridComes(String options) {
+        String up = "up --detach --yes --postgres " + shop.url() + " " + options;
         prepareTheSubscriber(launch(up).expect(ExitCode.NO).out());
         launch(up + " --subscribers-ready").expect(ExitCode.DONE);
     }

@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -44,12 +43,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * key, or in the middle of a batch in the database.
  */
 @ExtendWith(SharedGrid.Once.class)
-@Tag("soak")
+@Tag("slow")
 class LostUpdateTest {
 
-    private static final int INTERLEAVINGS = Integer.getInteger("throughline.interleavings", 1_000);
-
     private static final List<Other> OTHERS = List.of(Other.values());
+
+    /** The three steps have six orders. Each is run with each write of the other client, on a new row and on an existing one. */
+    private static final int CASES = 6 * OTHERS.size() * 2;
 
     private final SharedGrid grid;
     private HazelcastInstance attempting;
@@ -141,11 +141,21 @@ class LostUpdateTest {
 
     @Test
     void in_every_order_the_last_that_was_acknowledged_stays() throws Exception {
+        interleave(CASES);
+    }
+
+    @Test
+    @Tag("soak")
+    void the_same_holds_a_thousand_times() throws Exception {
+        interleave(Integer.getInteger("throughline.interleavings", 1_000));
+    }
+
+    private void interleave(int rounds) throws Exception {
         List<Interleaving> all = new ArrayList<>();
         ExecutorService clients = Executors.newFixedThreadPool(4); // a lock belongs to a thread
         try {
             List<Future<Interleaving>> running = new ArrayList<>();
-            for (int number = 0; number < INTERLEAVINGS; number++) {
+            for (int number = 0; number < rounds; number++) {
                 int round = number;
                 running.add(clients.submit(() -> new Interleaving(round).run()));
             }
@@ -159,8 +169,7 @@ class LostUpdateTest {
                 TestClient.rows(grid, all.stream().map(each -> each.key).toList());
         all.forEach(each -> assertThat(rows.get(each.key)).as(each.story).isEqualTo(each.expected));
         // Both ways: let through before the fallback, and after it.
-        assertThat(all.stream().filter(each -> each.landed).count())
-                .isBetween(INTERLEAVINGS / 4L, INTERLEAVINGS * 3L / 4);
+        assertThat(all.stream().filter(each -> each.landed).count()).isBetween(rounds / 4L, rounds * 3L / 4);
     }
 
     /** One key's story. */
@@ -178,10 +187,10 @@ class LostUpdateTest {
         private boolean landed;
 
         Interleaving(int round) {
-            Random random = new Random(round);
-            Collections.shuffle(steps, random);
-            other = OTHERS.get(random.nextInt(OTHERS.size()));
-            rowExists = random.nextBoolean();
+            Collections.swap(steps, 0, round % 3);
+            Collections.swap(steps, 1, 1 + round / 3 % 2);
+            other = OTHERS.get(round / 6 % OTHERS.size());
+            rowExists = round % CASES < CASES / 2;
             story = "round " + round + ", row " + (rowExists ? "exists" : "is new") + ", " + steps + " with " + other;
         }
 

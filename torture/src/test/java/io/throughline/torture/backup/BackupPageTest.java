@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows docs/operations/backup.md with the page's own commands, while an application keeps writing. */
-@Tag("soak")
+@Tag("slow")
 class BackupPageTest {
 
     private static final DateTimeFormatter TARGET =
@@ -29,64 +29,96 @@ class BackupPageTest {
 
     private static final String PRICE = "paid \"in full\"\n12 €";
 
+    private final Page page = new Page(Path.of("../docs/operations/backup.md"));
+    private final List<String> restore = page.blocksOf("Restore a shard");
+
+    BackupPageTest() throws IOException {}
+
     @Test
-    void the_page_brings_back_what_a_mistake_destroyed() throws IOException {
-        Page page = new Page(Path.of("../docs/operations/backup.md"));
-        List<String> restore = page.blocksOf("Restore a shard");
-        try (Site site = new Site()) {
-            site.makeServers();
-            // Standbys and members are first started the same way as after a restore.
-            site.run(List.of(
-                    with("pg_basebackup", restore),
-                    with("grid-member init", restore),
-                    with("member_service start", restore)));
-            site.onOperatorsMachine("until grid status --config \"$GRID\"; do sleep 1; done");
+    void a_shard_is_restored_to_the_moment_before_a_mistake() throws IOException {
+        try (Site site = new Site(1)) {
+            startGrid(site);
             try (Application application = new Application(site)) {
-                site.run(page.blocksOf("Set up archiving"));
-                application.awaitMorePuts();
-                site.run(page.blocksOf("Take a backup"));
-                assertOnePrimaryWithItsQuorum(site);
+                Instant target = backUpAndMakeAMistake(site, application);
+                restoreShard(site, application, target);
+            }
+        }
+    }
 
-                application.kv().put("order:17", PRICE);
-                application.kv().put("customer:4", "before");
-                application.awaitMorePuts();
-                Instant target = Instant.now();
-                site.target(TARGET.format(target));
-                application.kv().remove("order:17");
-                application.kv().put("customer:4", "after");
-
-                site.run(page.blocksOf("Fetch some rows"));
-                assertThat(application.kv().get("order:17").value()).isEqualTo(PRICE);
-                assertThat(application.kv().get("customer:4").value()).isEqualTo("after");
-                assertThat(site.on(site.primary(), "find \"$REPOSITORY/archive\" -name '*.history*'"))
-                        .as("timelines that the copy has archived")
-                        .isEmpty();
-
+    @Test
+    @Tag("soak")
+    void the_whole_page_brings_back_what_a_mistake_destroyed() throws IOException {
+        try (Site site = new Site(3)) {
+            startGrid(site);
+            try (Application application = new Application(site)) {
+                Instant target = backUpAndMakeAMistake(site, application);
+                fetchSomeRows(site, application);
                 application.kv().put("order:17", "a second mistake");
-                int promotion = restore.indexOf(with("pg_promote", restore));
-                int standbys = restore.indexOf(with("pg_basebackup", restore));
-                site.run(restore.subList(0, promotion));
-                Instant down = Instant.now();
-                site.run(restore.subList(promotion, standbys));
-                await("the application's write waits for a standby")
-                        .atMost(Duration.ofMinutes(1))
-                        .until(() -> site.query(site.primary(), WAITING_COMMIT).equals("t"));
-                assertThat(keys(application, put -> put.acknowledged().isAfter(down)))
-                        .as("puts that were acknowledged without a standby")
-                        .isEmpty();
-                assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(*) FROM throughline.writer"))
-                        .isEqualTo("t|3");
-                assertThat(site.run(restore.subList(standbys, restore.size()))).contains(PRICE, "all agree");
-
-                assertOnePrimaryWithItsQuorum(site);
-                assertThat(application.kv().get("customer:4").value()).isEqualTo("before");
-                application.awaitMorePuts();
-                assertOnlyLaterWritesAreUndone(site, application, target, down);
+                restoreShard(site, application, target);
                 site.run(page.blocksOf("Take a backup"));
             }
             site.run(page.blocksOf("Export a map"));
         }
         assertThat(page.unread()).containsExactly("Names on this page", "Other set-ups");
+    }
+
+    /** Standbys and members are first started the same way as after a restore. */
+    private void startGrid(Site site) throws IOException {
+        site.makeServers();
+        site.run(List.of(
+                with("pg_basebackup", restore),
+                with("grid-member init", restore),
+                with("member_service start", restore)));
+        site.onOperatorsMachine("until grid status --config \"$GRID\"; do sleep 1; done");
+    }
+
+    /** Returns the moment before the mistake. */
+    private Instant backUpAndMakeAMistake(Site site, Application application) throws IOException {
+        site.run(page.blocksOf("Set up archiving"));
+        application.awaitMorePuts();
+        site.run(page.blocksOf("Take a backup"));
+        assertOnePrimaryWithItsQuorum(site);
+
+        application.kv().put("order:17", PRICE);
+        application.kv().put("customer:4", "before");
+        application.awaitMorePuts();
+        Instant target = Instant.now();
+        site.target(TARGET.format(target));
+        application.kv().remove("order:17");
+        application.kv().put("customer:4", "after");
+        application.awaitMorePuts();
+        return target;
+    }
+
+    private void fetchSomeRows(Site site, Application application) throws IOException {
+        site.run(page.blocksOf("Fetch some rows"));
+        assertThat(application.kv().get("order:17").value()).isEqualTo(PRICE);
+        assertThat(application.kv().get("customer:4").value()).isEqualTo("after");
+        assertThat(site.on(site.primary(), "find \"$REPOSITORY/archive\" -name '*.history*'"))
+                .as("timelines that the copy has archived")
+                .isEmpty();
+    }
+
+    private void restoreShard(Site site, Application application, Instant target) throws IOException {
+        int promotion = restore.indexOf(with("pg_promote", restore));
+        int standbys = restore.indexOf(with("pg_basebackup", restore));
+        site.run(restore.subList(0, promotion));
+        Instant down = Instant.now();
+        site.run(restore.subList(promotion, standbys));
+        await("the application's write waits for a standby")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> site.query(site.primary(), WAITING_COMMIT).equals("t"));
+        assertThat(keys(application, put -> put.acknowledged().isAfter(down)))
+                .as("puts that were acknowledged without a standby")
+                .isEmpty();
+        assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(*) FROM throughline.writer"))
+                .isEqualTo("t|" + site.members().size());
+        assertThat(site.run(restore.subList(standbys, restore.size()))).contains(PRICE, "all agree");
+
+        assertOnePrimaryWithItsQuorum(site);
+        assertThat(application.kv().get("customer:4").value()).isEqualTo("before");
+        application.awaitMorePuts();
+        assertOnlyLaterWritesAreUndone(site, application, target, down);
     }
 
     private static String with(String command, List<String> blocks) {

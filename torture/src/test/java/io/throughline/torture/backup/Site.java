@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The machines of docs/operations/backup.md, all on this one: three servers of Debian's PostgreSQL, three members, and the operator. It runs a block
+ * The machines of docs/operations/backup.md, all on this one: three servers of Debian's PostgreSQL, up to three members, and the operator. It runs a block
  * of the page where the block's first line says, with its own values for the page's names.
  */
 final class Site implements AutoCloseable {
@@ -53,7 +53,12 @@ final class Site implements AutoCloseable {
     private final PortClaims ports = new PortClaims();
     private final List<Integer> freePorts = ports.take(2 * MACHINES + 1, List.of(), FIRST_MEMBER_PORT);
     private final List<HandMadeServer> servers = new ArrayList<>();
+    private final int members;
     private String target = "";
+
+    Site(int members) {
+        this.members = members;
+    }
 
     private static Path debianPrograms() {
         Path programs = HandMadeServer.installedPrograms();
@@ -92,7 +97,7 @@ final class Site implements AutoCloseable {
 
     List<String> members() {
         return freePorts.stream()
-                .limit(MACHINES)
+                .limit(members)
                 .map(port -> "127.0.0.1:" + port)
                 .toList();
     }
@@ -161,7 +166,7 @@ final class Site implements AutoCloseable {
     }
 
     private void onMembersMachines(String script) throws IOException {
-        for (int machine = 0; machine < MACHINES; machine++) {
+        for (int machine = 0; machine < members; machine++) {
             withJava(
                     script,
                     Map.of(
