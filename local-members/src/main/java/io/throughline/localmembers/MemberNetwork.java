@@ -24,6 +24,7 @@ public final class MemberNetwork implements AutoCloseable {
     private final List<Proxy> proxies = new ArrayList<>();
     private final int firstCallingPort;
     private List<Set<Integer>> sides = List.of();
+    private boolean heldBack;
 
     private MemberNetwork(int firstCallingPort) {
         this.firstCallingPort = firstCallingPort;
@@ -73,6 +74,12 @@ public final class MemberNetwork implements AutoCloseable {
     /** @param parts the numbers of the members on each side; a member that is on no side is cut off from all others */
     public synchronized void split(List<Set<Integer>> parts) {
         sides = parts;
+        heldBack = false;
+    }
+
+    /** Tells whether the last split has held back anything that one member sent to another. */
+    public synchronized boolean hasHeldBack() {
+        return heldBack;
     }
 
     public synchronized void heal() {
@@ -86,6 +93,7 @@ public final class MemberNetwork implements AutoCloseable {
 
     private synchronized void awaitConnected(int one, int other) throws InterruptedException {
         while (!connected(one, other)) {
+            heldBack = true;
             wait();
         }
     }

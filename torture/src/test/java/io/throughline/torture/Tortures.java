@@ -17,8 +17,12 @@ final class Tortures {
 
     /** Returns the JSON report of a run with these options, and fails the test unless the run has passed and its faults have struck. */
     static JsonNode passed(String... options) throws IOException {
+        return passed(new StringWriter(), options);
+    }
+
+    /** @param err receives the lines of progress */
+    static JsonNode passed(StringWriter err, String... options) throws IOException {
         StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
 
         int exitCode = GridMain.commandLine()
                 .setOut(new PrintWriter(out))

@@ -2,6 +2,7 @@ package io.throughline.torture.nemesis;
 
 import io.throughline.localmembers.MemberNetwork;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,5 +29,10 @@ record CutNetwork(MemberNetwork network, int members, int victims) implements Fa
     @Override
     public void heal() {
         network.heal();
+    }
+
+    @Override
+    public Optional<String> whyMissed() {
+        return network.hasHeldBack() ? Optional.empty() : Optional.of("no member sent anything across the split");
     }
 }
