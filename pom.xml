@@ -12,7 +12,10 @@
   <modules>
     <!-- The product -->
     <module>grid-tls</module>
+    <module>grid-core</module>
+    <module>resilient-map</module>
     <module>mapstore</module>
+    <module>grid-admin</module>
     <module>grid-member</module>
     <module>grid-client</module>
     <module>clients/spring-boot</module>
@@ -97,7 +100,10 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>grid-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>grid-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><version>${project.version}</version></dependency>

@@ -12,7 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
-    <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
     <!-- Annotations that the driver's classes carry; the compiler warns where it can't find them. -->
     <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><version>${checker-qual.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

@@ -15,6 +15,8 @@
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>grid-admin</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- Annotations that the driver's classes carry; the compiler warns where it can't find them. -->

@@ -8,9 +8,10 @@
   </parent>
   <artifactId>grid-client</artifactId>
   <name>Throughline client</name>
-  <description>The resilient map for Java: a short wait for the cache, then the shard itself.</description>
+  <description>The resilient map together with mapstore, for applications that may also embed a member. It has no classes, only the tests of both on a grid.</description>
 
   <dependencies>
+    <!-- Builds that were written for 0.3.0 or earlier reach the class Throughline through this. -->
     <dependency>
       <groupId>io.throughline</groupId>
       <artifactId>mapstore</artifactId>
@@ -19,7 +20,9 @@
         <exclusion><groupId>org.flywaydb</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>provided</scope></dependency>
+    <!-- Maven prefers the nearest version. If these came only through resilient-map, an existing build could get other versions. -->
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>

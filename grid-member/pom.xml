@@ -17,6 +17,7 @@
 
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>grid-admin</artifactId></dependency>
     <!-- Of its own, as grid-client leaves it out of mapstore: an application may use both. -->
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
@@ -31,6 +32,7 @@
     <dependency><groupId>javax.cache</groupId><artifactId>cache-api</artifactId><version>${jcache.version}</version><scope>runtime</scope><optional>true</optional></dependency>
     <!-- The charts of the console, which names the version in ConsolePages. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId><scope>test</scope></dependency>
   </dependencies>

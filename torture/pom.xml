@@ -17,7 +17,7 @@
 
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
-    <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
     <!-- For sabotage, in tests only. -->
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.10.1</version><scope>test</scope></dependency>
   </dependencies>

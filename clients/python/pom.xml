@@ -15,7 +15,7 @@
   <dependencies>
     <!-- Not all that ./grid runs: these tests mostly wait, and do so while those of bench and torture work. -->
     <dependency><groupId>io.throughline</groupId><artifactId>grid-cli</artifactId></dependency>
-    <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
   </dependencies>
 
   <build>

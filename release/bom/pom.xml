@@ -11,9 +11,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>grid-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.throughline</groupId><artifactId>grid-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version></dependency>

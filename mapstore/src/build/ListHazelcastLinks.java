@@ -50,13 +50,18 @@ public final class ListHazelcastLinks extends ClassVisitor {
         Path classes = Path.of(arguments[0]);
         Set<String> lines = new TreeSet<>();
         addLinksOf(classes, lines);
-        // A member also runs the handlers of grid-tls, which Maven provides as a jar or as a folder.
-        URI handler = URI.create(ClassLoader.getSystemResource("io/throughline/tls/channel/TlsChannel.class")
-                .toString());
-        try (FileSystem jar = handler.getScheme().equals("jar") ? FileSystems.newFileSystem(handler, Map.of()) : null) {
-            addLinksOf(Path.of(handler).getParent(), lines);
-        }
+        // A member also runs grid-core and the handlers of grid-tls.
+        addLinksBeside("io/throughline/mapstore/ErrorCode.class", lines);
+        addLinksBeside("io/throughline/tls/channel/TlsChannel.class", lines);
         Files.writeString(classes.resolve(RESOURCE), arguments[1] + "\n" + String.join("\n", lines) + "\n");
+    }
+
+    /** Adds the package of a class file and its subpackages. Maven provides another module as a jar or as a folder. */
+    private static void addLinksBeside(String classFile, Set<String> lines) throws IOException {
+        URI file = URI.create(ClassLoader.getSystemResource(classFile).toString());
+        try (FileSystem jar = file.getScheme().equals("jar") ? FileSystems.newFileSystem(file, Map.of()) : null) {
+            addLinksOf(Path.of(file).getParent(), lines);
+        }
     }
 
     private static void addLinksOf(Path classes, Set<String> lines) throws IOException {

@@ -18,6 +18,7 @@ import java.util.Set;
 @AnalyzeClasses(
         packages = {
             "io.throughline.mapstore",
+            "io.throughline.admin",
             "io.throughline.member",
             "io.throughline.client",
             "io.throughline.cli",

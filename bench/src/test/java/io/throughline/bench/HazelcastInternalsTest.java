@@ -10,7 +10,7 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "io.throughline", importOptions = DoNotIncludeTests.class)
 class HazelcastInternalsTest {
 
-    /** This module uses grid-member, grid-client and grid-cli, so the rule covers them too. */
+    /** This module uses grid-member, resilient-map and grid-cli, so the rule covers them too. */
     @ArchTest
     static final ArchRule only_patches_and_features_use_the_internals_of_hazelcast = noClasses()
             .that()

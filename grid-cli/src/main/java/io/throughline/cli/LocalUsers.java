@@ -1,13 +1,13 @@
 package io.throughline.cli;
 
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.users.UserRight;
 import io.throughline.cli.client.Caller;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.Credentials;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
-import io.throughline.mapstore.grants.UserRight;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.pages.GridLogin;
 import io.throughline.tls.issuing.WholeFile;

@@ -3,6 +3,7 @@ package io.throughline.cli;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.admin.Inspection;
 import io.throughline.cli.client.Caller;
 import io.throughline.cli.client.Failure;
 import io.throughline.cli.client.GridClients;
@@ -13,15 +14,15 @@ import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
 import io.throughline.cli.source.ShardSearch;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.admin.Inspection;
 import io.throughline.mapstore.admin.MapStorage;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
-import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +143,7 @@ public final class RunningGrid {
 
     /** @throws CommandFailed if the grid has no such map */
     public Table table(String map) {
-        return Table.of(map(map));
+        return Tables.of(map(map));
     }
 
     /**

@@ -19,7 +19,8 @@ class ModuleArrowsTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.throughline.mapstore.(batch|schema|settings|shard|statement|store|writer)..",
+                    "io.throughline.mapstore.(batch|migration|schema|settings|shard|statement|store|writer)..",
+                    "io.throughline.admin.(inspection|setup|shards)..",
                     "io.throughline.localpostgres.(account|binaries|folder|postmaster|replication|watch)..",
                     "io.throughline.member.(console|health|log|metrics|running)..");
 

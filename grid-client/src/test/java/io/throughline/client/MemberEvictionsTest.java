@@ -18,7 +18,7 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.Evictor;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.WatchedEviction;
 import io.throughline.mapstore.internal.EvictionOutcome;

@@ -3,12 +3,12 @@ package io.throughline.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.SideBySide;
 import io.throughline.mapstore.hazelcast.SideBySide.Side;
 import io.throughline.mapstore.hazelcast.SideBySide.Workload;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.throughline.member;
 
 import ch.qos.logback.classic.Level;
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.ShardServers;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.admin.GridUsers;
-import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;

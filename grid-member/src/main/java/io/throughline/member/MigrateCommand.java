@@ -1,14 +1,14 @@
 package io.throughline.member;
 
+import io.throughline.admin.CurrentShards;
+import io.throughline.admin.ShardServers;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
-import io.throughline.mapstore.admin.CurrentShards;
-import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.member.log.LogFormat;
 import io.throughline.member.log.MemberLog;
 import io.throughline.member.process.ExitCode;

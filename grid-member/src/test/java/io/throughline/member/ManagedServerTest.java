@@ -3,11 +3,11 @@ package io.throughline.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.throughline.admin.Inspection;
 import io.throughline.localpostgres.handmade.HandMadeServer;
-import io.throughline.mapstore.admin.Inspection;
 import io.throughline.mapstore.config.Durability;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.PostgresUrl;

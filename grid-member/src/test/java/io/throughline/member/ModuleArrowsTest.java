@@ -24,6 +24,8 @@ class ModuleArrowsTest {
                     "io.throughline.mapstore.batch..",
                     "io.throughline.mapstore.feature..",
                     "io.throughline.mapstore.member..",
+                    "io.throughline.mapstore.migration..",
+                    "io.throughline.admin.(inspection|setup|shards)..",
                     "io.throughline.mapstore.routing..",
                     "io.throughline.mapstore.schema..",
                     "io.throughline.mapstore.settings..",
@@ -36,7 +38,9 @@ class ModuleArrowsTest {
 
     @ArchTest
     static final ArchRule packages_have_no_cycles = slices().matching("io.throughline.(**)")
-            .that(describe("are of this module", slice -> slice.getNamePart(1).startsWith("member")))
+            .that(describe(
+                    "are of this module or of grid-admin",
+                    slice -> slice.getNamePart(1).matches("(member|admin).*")))
             .should()
             .beFreeOfCycles();
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.throughline.admin.Inspection;
 import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.folder.Tree;
 import io.throughline.localpostgres.handmade.HandMadeServer;
-import io.throughline.mapstore.admin.Inspection;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
 import java.io.File;
 import java.io.IOException;

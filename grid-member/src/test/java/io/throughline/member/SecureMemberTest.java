@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.throughline.admin.GridUsers;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.localpostgres.internal.PortClaims;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.Credentials;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.pages.GridLogin;

@@ -2,14 +2,14 @@ package io.throughline.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.admin.ShardServers;
 import io.throughline.localpostgres.handmade.HandMadeServer;
-import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.migration.SchemaMigration;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.nio.serialization.DataSerializable;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -21,7 +22,9 @@ import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.row.ColumnType;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
+import java.util.concurrent.Callable;
 
+/** Covers the packages of grid-core too. */
 @AnalyzeClasses(packages = "io.throughline.mapstore", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
@@ -55,15 +58,13 @@ class ArchitectureTest {
             .definedBy("..settings..")
             .layer("hazelcast")
             .definedBy("io.throughline.mapstore.hazelcast..")
-            .layer("direct")
-            .definedBy("..direct..")
             .layer("attempt")
             .definedBy("..attempt..")
             .layer("feature")
             .definedBy("..feature..")
-            .layer("move")
-            .definedBy("..move..")
-            .whereLayer("move")
+            .layer("migration")
+            .definedBy("..migration..")
+            .whereLayer("migration")
             .mayOnlyBeAccessedByLayers("top")
             .whereLayer("feature")
             .mayOnlyBeAccessedByLayers("member")
@@ -74,29 +75,26 @@ class ArchitectureTest {
             .whereLayer("member")
             .mayOnlyBeAccessedByLayers("top")
             .whereLayer("statement")
-            .mayOnlyBeAccessedByLayers("move", "feature", "batch", "store", "direct")
+            .mayOnlyBeAccessedByLayers("feature", "batch", "store", "writer")
             .whereLayer("writer")
-            .mayOnlyBeAccessedByLayers("member", "feature", "statement", "batch", "store", "settings", "hazelcast")
-            .whereLayer("direct")
-            .mayOnlyBeAccessedByLayers("move")
+            .mayOnlyBeAccessedByLayers("member", "feature", "batch", "store", "settings", "hazelcast")
             .whereLayer("attempt")
-            .mayOnlyBeAccessedByLayers("feature", "table", "statement", "batch", "store", "direct", "hazelcast")
+            .mayOnlyBeAccessedByLayers("feature", "table", "statement", "batch", "store", "hazelcast")
             .whereLayer("shard")
             .mayOnlyBeAccessedByLayers(
-                    "move", "member", "feature", "statement", "writer", "batch", "store", "schema", "direct", "top")
+                    "member", "feature", "statement", "writer", "batch", "store", "schema", "migration", "top")
             .whereLayer("table")
             .mayOnlyBeAccessedByLayers(
-                    "move", "member", "feature", "hazelcast", "statement", "batch", "store", "direct", "schema", "top")
+                    "member", "feature", "hazelcast", "statement", "batch", "store", "schema", "migration", "top")
             .whereLayer("row")
             .mayOnlyBeAccessedByLayers(
-                    "move", "feature", "table", "statement", "batch", "store", "direct", "schema", "hazelcast")
+                    "feature", "table", "statement", "batch", "store", "schema", "migration", "hazelcast")
             .whereLayer("routing")
-            .mayOnlyBeAccessedByLayers(
-                    "shard", "move", "member", "writer", "feature", "store", "schema", "direct", "top")
+            .mayOnlyBeAccessedByLayers("shard", "member", "writer", "feature", "store", "schema", "migration", "top")
             .whereLayer("schema")
-            .mayOnlyBeAccessedByLayers("move", "direct", "top")
+            .mayOnlyBeAccessedByLayers("migration", "top")
             .whereLayer("hazelcast")
-            .mayOnlyBeAccessedByLayers("member", "feature", "store", "settings", "direct", "top")
+            .mayOnlyBeAccessedByLayers("member", "feature", "store", "settings", "top")
             .whereLayer("settings")
             .mayOnlyBeAccessedByLayers("member", "store", "top");
 
@@ -104,6 +102,22 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule packages_have_no_cycles =
             slices().matching("io.throughline.mapstore.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule subpackages_have_no_cycles =
+            slices().matching("io.throughline.mapstore.(**)").should().beFreeOfCycles();
+
+    /** Commands of other releases send these to members by name, and an embedded member must have them too. */
+    @ArchTest
+    static final ArchRule tasks_that_are_sent_to_members_keep_their_names = classes()
+            .that()
+            .areAssignableTo(Callable.class)
+            .and()
+            .areAssignableTo(DataSerializable.class)
+            .should()
+            .haveFullyQualifiedName("io.throughline.mapstore.admin.GridInventory$Ask")
+            .orShould()
+            .haveFullyQualifiedName("io.throughline.mapstore.admin.MapStorage$Ask");
 
     @ArchTest
     static final ArchRule features_do_not_know_each_other =
@@ -198,7 +212,14 @@ class ArchitectureTest {
     static final ArchRule only_the_store_the_writer_and_the_settings_know_hazelcast = noClasses()
             .that()
             .resideInAnyPackage(
-                    "..batch..", "..statement..", "..table..", "..shard..", "..config..", "..routing..", "..schema..")
+                    "..batch..",
+                    "..statement..",
+                    "..table..",
+                    "..shard..",
+                    "..config..",
+                    "..routing..",
+                    "..schema..",
+                    "..migration..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.hazelcast..");

@@ -1,7 +1,7 @@
 package io.throughline.torture;
 
+import io.throughline.admin.CurrentShards;
 import io.throughline.localpostgres.Progress;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.torture.clients.Children;
 import io.throughline.torture.clients.ClusterWatch;
 import io.throughline.torture.clients.InterceptorClient;

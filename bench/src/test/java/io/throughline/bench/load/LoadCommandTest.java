@@ -13,7 +13,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.LocalGrid;
 import io.throughline.localpostgres.Node;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;

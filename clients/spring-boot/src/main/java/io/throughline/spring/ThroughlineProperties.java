@@ -1,8 +1,8 @@
 package io.throughline.spring;
 
 import io.throughline.mapstore.GridConfigException;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.throughline.spring;
 
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.users.UserRight;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.TemporaryFolder;
 import io.throughline.localpostgres.internal.PortClaims;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.Credentials;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
-import io.throughline.mapstore.grants.UserRight;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.tls.issuing.Authority;

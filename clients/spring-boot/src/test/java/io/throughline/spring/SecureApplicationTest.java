@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.throughline.admin.users.UserRight;
 import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.config.Right;
-import io.throughline.mapstore.grants.UserRight;
 import io.throughline.spring.ApplicationTest.ClientApplication;
 import java.io.IOException;
 import java.nio.file.Files;

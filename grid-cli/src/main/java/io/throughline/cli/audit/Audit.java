@@ -1,15 +1,16 @@
 package io.throughline.cli.audit;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.admin.CurrentShards;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.shards.StoredSchemas;
 import io.throughline.cli.terminal.ProgressLine;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class Audit {
         int count = grid.config().partitions();
         this.grid = grid;
         this.options = options;
-        this.table = Table.of(map);
+        this.table = Tables.of(map);
         this.members = new MemberEntries(client, table, count, options.withValues());
         this.queries = table.audit(options.partitions(), options.withValues(), members::partitionOf);
         this.partitions = IntStream.range(0, count)

@@ -8,7 +8,7 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.SecurityConfig;
-import io.throughline.mapstore.hazelcast.access.LoginProbe;
+import io.throughline.mapstore.hazelcast.probe.LoginProbe;
 import io.throughline.member.pages.GridLogin;
 import io.throughline.tls.pem.TlsFiles;
 import java.io.IOException;

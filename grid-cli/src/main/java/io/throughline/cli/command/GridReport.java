@@ -7,7 +7,7 @@ import io.throughline.cli.source.GridSource.Supervision;
 import io.throughline.cli.source.Members;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.SecurityConfig;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.member.pages.MemberPages;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -30,6 +30,7 @@ import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
+import io.throughline.mapstore.table.open.Tables;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +246,7 @@ final class ImportCommand implements Callable<Integer> {
         RunningGrid running = grid.running();
         GridMapConfig target = running.map(map);
         ShardWarnings.ofInterceptors(running.config(), target).ifPresent(screen::sayRaw);
-        Table table = Table.of(target);
+        Table table = Tables.of(target);
         LineLimit limit =
                 LineLimit.of(target.maxValueBytes(), Runtime.getRuntime().maxMemory());
         ExpiryDecoder expiry = expiry(running, table, wanted, screen);

@@ -6,7 +6,7 @@ import io.throughline.cli.folder.MemberProcesses;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
 import io.throughline.cli.terminal.Screen;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.move.Move;
+import io.throughline.admin.move.MoveListener;
+import io.throughline.admin.move.MoveResult;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.internal.MoveState;
-import io.throughline.mapstore.move.Move;
-import io.throughline.mapstore.move.MoveListener;
-import io.throughline.mapstore.move.MoveResult;
 import java.util.List;
 
 /** Shows how far the moves of a plan have come, and estimates the time that is left. For one thread. */

@@ -1,15 +1,15 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.CurrentShards;
+import io.throughline.admin.move.Move;
+import io.throughline.admin.move.MoveOptions;
+import io.throughline.admin.move.MovePlan;
+import io.throughline.admin.move.Mover;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.sizing.TimeSpan;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.move.Move;
-import io.throughline.mapstore.move.MoveOptions;
-import io.throughline.mapstore.move.MovePlan;
-import io.throughline.mapstore.move.Mover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.GridUsers;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
@@ -9,7 +10,6 @@ import io.throughline.cli.local.TableAddition;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.PostgresUrl;

@@ -1,5 +1,6 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.GridUsers;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.Caller;
@@ -9,7 +10,6 @@ import io.throughline.cli.local.RestartRequest;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
 import io.throughline.localpostgres.Progress;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.SecurityConfig.Certificates;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.member.init.LoginSnippets;

@@ -2,9 +2,9 @@ package io.throughline.cli.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.throughline.admin.move.ShardSize;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.terminal.Screen;
-import io.throughline.mapstore.move.ShardSize;
 import java.util.List;
 import java.util.Locale;
 

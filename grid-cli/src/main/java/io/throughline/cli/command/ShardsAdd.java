@@ -1,11 +1,11 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.CurrentShards;
+import io.throughline.admin.ShardChanges;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.local.OwnServers;
 import io.throughline.cli.local.PostgresRequest;
-import io.throughline.mapstore.admin.CurrentShards;
-import io.throughline.mapstore.admin.ShardChanges;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;

@@ -1,12 +1,12 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.CurrentShards;
+import io.throughline.admin.move.MoveOptions;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.NodeState;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.MoveState;
-import io.throughline.mapstore.move.MoveOptions;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,8 +1,8 @@
 package io.throughline.cli.command;
 
+import io.throughline.admin.move.ShardSize;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.terminal.Sentence;
-import io.throughline.mapstore.move.ShardSize;
 import java.io.IOException;
 import java.util.List;
 

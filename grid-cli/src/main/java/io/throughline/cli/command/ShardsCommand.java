@@ -2,6 +2,8 @@ package io.throughline.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.throughline.admin.move.MoveException;
+import io.throughline.admin.move.ShardSize;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridAccessOptions;
@@ -18,8 +20,6 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.move.MoveException;
-import io.throughline.mapstore.move.ShardSize;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.Connection;

@@ -1,6 +1,6 @@
 package io.throughline.cli.command;
 
-import io.throughline.mapstore.admin.ShardChanges;
+import io.throughline.admin.ShardChanges;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.member.init.ShardsText;
 import java.io.IOException;

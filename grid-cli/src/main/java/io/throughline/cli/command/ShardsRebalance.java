@@ -1,6 +1,6 @@
 package io.throughline.cli.command;
 
-import io.throughline.mapstore.move.Mover;
+import io.throughline.admin.move.Mover;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,6 @@
 package io.throughline.cli.command;
 
-import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.ObjectDescription;
 import io.throughline.mapstore.row.PlainObjects;

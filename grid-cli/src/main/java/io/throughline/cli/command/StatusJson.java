@@ -7,7 +7,7 @@ import io.throughline.cli.client.ShardLoads;
 import io.throughline.cli.shards.NodeState;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.source.GridSource.Supervision;
-import io.throughline.mapstore.internal.Structure;
+import io.throughline.mapstore.inventory.Structure;
 import java.util.Locale;
 
 /** A {@link GridReport} for scripts. Its fields are public: docs/public/json.txt lists them. Stateless. */

@@ -1,5 +1,7 @@
 package io.throughline.cli.local;
 
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.ShardServers;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
@@ -7,14 +9,12 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.admin.GridUsers;
-import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.member.init.ConfigFolder;
 import io.throughline.member.init.GridRoles;

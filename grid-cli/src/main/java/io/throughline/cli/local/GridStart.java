@@ -1,5 +1,6 @@
 package io.throughline.cli.local;
 
+import io.throughline.admin.GridUsers;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.LocalGridConfig;
@@ -16,11 +17,10 @@ import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.PasswordFile;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.init.SecureFolder;
 import java.io.UncheckedIOException;

@@ -2,15 +2,15 @@ package io.throughline.cli.local;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.admin.GridUsers;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
-import io.throughline.mapstore.admin.GridUsers;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.member.init.GridRoles;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.throughline.cli.local;
 
+import io.throughline.admin.Primaries;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
@@ -11,7 +12,6 @@ import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.localpostgres.Shard;
-import io.throughline.mapstore.admin.Primaries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;

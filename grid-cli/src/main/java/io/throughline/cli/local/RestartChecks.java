@@ -1,5 +1,6 @@
 package io.throughline.cli.local;
 
+import io.throughline.admin.ShardServers;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.client.MemberProtection;
 import io.throughline.cli.folder.GridDirectory;
@@ -8,11 +9,10 @@ import io.throughline.localpostgres.Progress;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
-import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.member.doctor.Doctor;
 import io.throughline.member.pages.GridLogin;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.throughline.cli.movein;
 
 import io.throughline.mapstore.compact.CompactSchema;
-import io.throughline.mapstore.hazelcast.access.SchemaSearch;
+import io.throughline.mapstore.hazelcast.probe.SchemaSearch;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.InvalidRowException;

@@ -4,7 +4,7 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.InterceptorMarks;
@@ -13,6 +13,7 @@ import io.throughline.mapstore.table.JsonIndexes;
 import io.throughline.mapstore.table.RowDigest;
 import io.throughline.mapstore.table.Selection;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -54,7 +55,8 @@ final class GridRows implements AutoCloseable {
     }
 
     boolean hasInterceptor(String map) {
-        return onOneShard(Table.of(config.map(map).orElseThrow()), primary -> new InterceptorMarks().has(primary, map));
+        return onOneShard(
+                Tables.of(config.map(map).orElseThrow()), primary -> new InterceptorMarks().has(primary, map));
     }
 
     Map<Key, RowDigest> digests(Table table, List<Key> keys) {

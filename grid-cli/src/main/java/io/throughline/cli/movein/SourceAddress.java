@@ -7,7 +7,7 @@ import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.mapstore.hazelcast.access.ClusterFacts;
+import io.throughline.mapstore.hazelcast.probe.ClusterFacts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

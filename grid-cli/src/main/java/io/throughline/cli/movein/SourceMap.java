@@ -1,6 +1,6 @@
 package io.throughline.cli.movein;
 
-import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 import io.throughline.mapstore.internal.Serialized;
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Lifetime;

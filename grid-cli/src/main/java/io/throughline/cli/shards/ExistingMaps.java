@@ -1,12 +1,12 @@
 package io.throughline.cli.shards;
 
-import io.throughline.mapstore.admin.CurrentShards;
+import io.throughline.admin.CurrentShards;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.Share;
-import io.throughline.mapstore.table.SharedTable;
+import io.throughline.mapstore.table.entries.SharedTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,11 +1,11 @@
 package io.throughline.cli.shards;
 
+import io.throughline.admin.CurrentShards;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.RoutesTable;

@@ -1,8 +1,8 @@
 package io.throughline.cli.shards;
 
-import io.throughline.mapstore.admin.Poolers;
-import io.throughline.mapstore.admin.Primaries;
-import io.throughline.mapstore.admin.ShardRecords;
+import io.throughline.admin.Poolers;
+import io.throughline.admin.Primaries;
+import io.throughline.admin.ShardRecords;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.DatabaseConfig;
 import io.throughline.mapstore.config.GridConfig;

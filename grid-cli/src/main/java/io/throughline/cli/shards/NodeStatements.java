@@ -1,8 +1,8 @@
 package io.throughline.cli.shards;
 
+import io.throughline.admin.Inspection;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.shards.NodeState.Standby;
-import io.throughline.mapstore.admin.Inspection;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

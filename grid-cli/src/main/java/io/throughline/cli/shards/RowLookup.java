@@ -5,7 +5,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.source.ShardNode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.table.RowSummary;
 import io.throughline.mapstore.table.Table;

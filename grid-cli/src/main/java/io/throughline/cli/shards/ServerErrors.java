@@ -1,8 +1,8 @@
 package io.throughline.cli.shards;
 
+import io.throughline.admin.Poolers;
+import io.throughline.admin.ShardRecords;
 import io.throughline.cli.terminal.Sentence;
-import io.throughline.mapstore.admin.Poolers;
-import io.throughline.mapstore.admin.ShardRecords;
 import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.SQLException;
 import java.util.Objects;

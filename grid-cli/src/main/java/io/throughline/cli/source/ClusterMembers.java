@@ -9,7 +9,7 @@ import io.throughline.cli.client.GridClients;
 import io.throughline.cli.client.MemberAccess;
 import io.throughline.mapstore.admin.GridInventory;
 import io.throughline.mapstore.config.HostAndPort;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.member.PagesOverHazelcast;
 import io.throughline.member.pages.MemberPages;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.throughline.cli.source;
 
 import io.throughline.cli.client.MemberAccess;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.member.pages.MemberPages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

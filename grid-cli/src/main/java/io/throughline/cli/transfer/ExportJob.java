@@ -13,6 +13,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ public final class ExportJob {
         this.map = map;
         this.options = options;
         this.routes = new KnownRoutes(config, PATIENCE);
-        this.table = Table.of(map);
+        this.table = Tables.of(map);
         this.checkpoint = Checkpoint.of(file);
         this.say = say;
         this.progress = progress;

@@ -2,8 +2,8 @@ package io.throughline.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.admin.move.Move;
 import io.throughline.mapstore.internal.MoveState;
-import io.throughline.mapstore.move.Move;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

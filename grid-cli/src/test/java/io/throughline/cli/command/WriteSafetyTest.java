@@ -13,7 +13,7 @@ import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.throughline.cli.movein;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.mapstore.hazelcast.access.RawEntries;
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.row.PlainObjects;

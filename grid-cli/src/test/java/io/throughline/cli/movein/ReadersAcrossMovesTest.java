@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.admin.move.Claim;
+import io.throughline.admin.move.MoveOptions;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.audit.Audit;
@@ -16,18 +18,17 @@ import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.transfer.ExportJob;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldLock;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
-import io.throughline.mapstore.move.Claim;
-import io.throughline.mapstore.move.MoveOptions;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.row.Key;
-import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import io.throughline.member.config.HazelcastYaml;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -120,7 +121,7 @@ class ReadersAcrossMovesTest {
     }
 
     private Table kv() {
-        return Table.of(config.map("kv").orElseThrow());
+        return Tables.of(config.map("kv").orElseThrow());
     }
 
     /** The partitions go back and forth. */

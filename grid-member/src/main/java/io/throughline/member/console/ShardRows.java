@@ -3,7 +3,7 @@ package io.throughline.member.console;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.internal.InventorySource;
+import io.throughline.mapstore.inventory.InventorySource;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import io.throughline.mapstore.admin.GridInventory;
 import io.throughline.mapstore.internal.Finding;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.member.pages.GridLogin;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.throughline.member.doctor;
 
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
-import io.throughline.mapstore.internal.Inventory;
+import io.throughline.mapstore.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 

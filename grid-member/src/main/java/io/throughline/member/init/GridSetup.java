@@ -1,14 +1,14 @@
 package io.throughline.member.init;
 
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.ShardServers;
 import io.throughline.mapstore.Throughline;
-import io.throughline.mapstore.admin.GridUsers;
-import io.throughline.mapstore.admin.ShardServers;
 import io.throughline.mapstore.config.ChannelBinding;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.Tls;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.internal.SubscriberNeeds;
 import java.io.IOException;

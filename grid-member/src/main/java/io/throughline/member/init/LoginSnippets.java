@@ -1,7 +1,7 @@
 package io.throughline.member.init;
 
-import io.throughline.mapstore.config.AdministratorLogin;
 import io.throughline.mapstore.config.SecurityConfig.Certificates;
+import io.throughline.mapstore.config.reader.AdministratorLogin;
 import io.throughline.tls.GridTls;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.throughline.member.init;
 
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.users.UserRight;
 import io.throughline.mapstore.GridConfigException;
-import io.throughline.mapstore.admin.GridUsers;
-import io.throughline.mapstore.config.AdministratorLogin;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.SecurityConfig.Certificates;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
-import io.throughline.mapstore.grants.UserRight;
+import io.throughline.mapstore.config.reader.AdministratorLogin;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.tls.GridTls;
 import io.throughline.tls.issuing.Authority;
 import io.throughline.tls.issuing.WholeFile;

@@ -2,13 +2,13 @@ package io.throughline.member.pages;
 
 import com.hazelcast.client.config.ClientConfig;
 import io.throughline.mapstore.GridConfigException;
-import io.throughline.mapstore.config.AdministratorLogin;
 import io.throughline.mapstore.config.Credentials;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
+import io.throughline.mapstore.config.reader.AdministratorLogin;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.tls.GridTls;
 import io.throughline.tls.pem.TlsFileException;
 import io.throughline.tls.pem.TlsFiles;

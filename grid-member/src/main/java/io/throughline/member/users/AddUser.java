@@ -1,7 +1,7 @@
 package io.throughline.member.users;
 
+import io.throughline.admin.users.UserRight;
 import io.throughline.mapstore.config.Secret;
-import io.throughline.mapstore.grants.UserRight;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

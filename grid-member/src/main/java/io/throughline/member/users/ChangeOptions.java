@@ -1,13 +1,13 @@
 package io.throughline.member.users;
 
-import io.throughline.mapstore.admin.GridUsers;
+import io.throughline.admin.GridUsers;
+import io.throughline.admin.users.ListedUser;
+import io.throughline.admin.users.UserChanges;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.grants.ListedUser;
-import io.throughline.mapstore.grants.UserChanges;
 import io.throughline.mapstore.internal.Administrator;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.throughline.member.users;
 
-import io.throughline.mapstore.admin.GridUsers;
+import io.throughline.admin.GridUsers;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

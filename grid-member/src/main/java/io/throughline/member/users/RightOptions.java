@@ -1,7 +1,7 @@
 package io.throughline.member.users;
 
+import io.throughline.admin.users.UserRight;
 import io.throughline.mapstore.config.Right;
-import io.throughline.mapstore.grants.UserRight;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;

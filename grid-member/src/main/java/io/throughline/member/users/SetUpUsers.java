@@ -1,6 +1,6 @@
 package io.throughline.member.users;
 
-import io.throughline.mapstore.admin.GridUsers;
+import io.throughline.admin.GridUsers;
 import io.throughline.mapstore.config.Secret;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.config.Config;
-import io.throughline.mapstore.admin.Inspection;
+import io.throughline.admin.Inspection;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.io.IOException;

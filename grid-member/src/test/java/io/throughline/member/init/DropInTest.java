@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.member.config.HazelcastYaml;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import io.throughline.mapstore.shard.ShardProbe;
 import io.throughline.mapstore.shard.StandbyAddresses;
 import io.throughline.mapstore.store.ConnectedShards;
 import io.throughline.mapstore.store.ShardAccess;
-import io.throughline.mapstore.table.MemberTables;
+import io.throughline.mapstore.table.open.MemberTables;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 /**
- * Prepares, inspects and queries the shards for Throughline's other modules: {@code init}, {@code doctor}, the console and the command
- * line. Applications must not use it, because it may change with any version.
+ * What a running member tells {@code status}, {@code doctor} and the console. Its tasks travel by their class names, which must not change.
  */
 @NullMarked
 package io.throughline.mapstore.admin;

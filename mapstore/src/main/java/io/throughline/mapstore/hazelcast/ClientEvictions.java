@@ -10,8 +10,8 @@ import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
-import io.throughline.mapstore.hazelcast.access.RawEntries;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
+import io.throughline.mapstore.hazelcast.node.RawEntries;
 
 /** Tells the evictions that only drop a copy from those of an application, which delete the row of a plain map. Thread-safe. */
 record ClientEvictions(Node node) implements ClientMessages.Link {

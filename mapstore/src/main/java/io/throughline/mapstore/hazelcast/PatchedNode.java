@@ -24,7 +24,7 @@ import com.hazelcast.internal.server.tcp.PacketDecoder;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
-import io.throughline.mapstore.hazelcast.correction.HeldBackups;
+import io.throughline.mapstore.hazelcast.correction.cluster.HeldBackups;
 import io.throughline.mapstore.hazelcast.hook.BackupHooks;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;

@@ -5,7 +5,7 @@ import com.hazelcast.config.MapConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MapPatterns;
-import io.throughline.mapstore.hazelcast.access.MapConfigs;
+import io.throughline.mapstore.hazelcast.node.MapConfigs;
 import io.throughline.mapstore.settings.GivenSettings;
 import java.util.HashSet;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.settings.UndeclaredMapSettings;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.member;
 
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.hazelcast.access.OrderedLeave;
+import io.throughline.mapstore.hazelcast.node.OrderedLeave;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MemberCore;

@@ -1,10 +1,10 @@
 package io.throughline.mapstore.member;
 
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.hazelcast.access.MapConfigs;
+import io.throughline.mapstore.hazelcast.node.MapConfigs;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.table.SharedTable;
+import io.throughline.mapstore.table.entries.SharedTable;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -10,7 +10,7 @@ import com.hazelcast.spi.properties.HazelcastProperty;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionFunction;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.hazelcast.correction.RecentlyHeard;
+import io.throughline.mapstore.hazelcast.correction.cluster.RecentlyHeard;
 import io.throughline.mapstore.writer.Membership;
 import java.time.Duration;
 import java.util.ArrayList;

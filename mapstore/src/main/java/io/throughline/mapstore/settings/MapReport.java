@@ -8,7 +8,7 @@ import com.hazelcast.spi.merge.DiscardMergePolicy;
 import com.hazelcast.spi.merge.PutIfAbsentMergePolicy;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.internal.Structure;
+import io.throughline.mapstore.inventory.Structure;
 import io.throughline.mapstore.writer.Membership;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.store;
 
 import io.throughline.mapstore.batch.PendingWrite;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.store;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.throughline.mapstore.batch.ConfirmingCommit;
 import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.GridConfig;
@@ -8,7 +9,8 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.hazelcast.Patches;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.correction.OperationQueues;
+import io.throughline.mapstore.hazelcast.correction.record.OperationQueues;
+import io.throughline.mapstore.hazelcast.node.MemberPartitions;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
 import io.throughline.mapstore.routing.LiveRoutes;
@@ -18,8 +20,7 @@ import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.CommitGuard;
-import io.throughline.mapstore.statement.ConfirmingCommit;
-import io.throughline.mapstore.table.MemberTables;
+import io.throughline.mapstore.table.open.MemberTables;
 import io.throughline.mapstore.writer.Gains;
 import io.throughline.mapstore.writer.Membership;
 import io.throughline.mapstore.writer.MigrationRetries;
@@ -74,7 +75,7 @@ public final class MemberCore {
         this.refusals = Refusals.provide(member.hazelcast(), meters);
         this.membership = new Membership(member.hazelcast(), config.majority());
         membership.watch();
-        this.ownership = new Ownership(member.partitionTable());
+        this.ownership = new Ownership(MemberPartitions.of(member));
         // A retried write may have used up its timeout at the old owner, behind another write that did.
         this.migrationRetries =
                 new MigrationRetries(ownership, config.write().timeout().multipliedBy(2));

@@ -3,6 +3,7 @@ package io.throughline.mapstore.writer;
 import io.throughline.mapstore.routing.LiveRoutes;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
+import io.throughline.mapstore.statement.WriterStamp;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

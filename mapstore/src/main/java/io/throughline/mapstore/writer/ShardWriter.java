@@ -1,5 +1,7 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.statement.WriterRow;
+import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.writer.Duties.Gain;
 import java.sql.Connection;
 import java.sql.SQLException;

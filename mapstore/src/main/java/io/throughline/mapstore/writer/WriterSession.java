@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.writer.Duties.Owed;
 import java.sql.Connection;
 import java.sql.SQLException;

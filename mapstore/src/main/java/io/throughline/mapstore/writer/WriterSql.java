@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.statement.WriterRow;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -13,7 +13,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.FixedRoutes;
-import io.throughline.mapstore.hazelcast.access.MemberPartitions;
+import io.throughline.mapstore.hazelcast.node.MemberPartitions;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.ShardMetrics;
@@ -22,6 +22,7 @@ import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import io.throughline.mapstore.writer.Membership;
 import io.throughline.mapstore.writer.MigrationRetries;
 import io.throughline.mapstore.writer.Ownership;
@@ -47,7 +48,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /** What becomes of a batch while its shard can't be reached. */
 class BatchWriterTest {
 
-    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final int MINE = 1;
     private static final int ON_ITS_WAY = 2;

@@ -16,8 +16,8 @@ import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.statement.LoadStatement;
 import io.throughline.mapstore.statement.PrimaryPosition;
 import io.throughline.mapstore.statement.StandbyLoadStatement;
-import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.writer.WriterStamp;
+import io.throughline.mapstore.statement.WriterStamp;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ class RefillsTest {
     private static final int CLIENTS = 4;
     private static final String NO_ANSWER = "no answer";
     private static final StandbyLoadStatement KV =
-            new StandbyLoadStatement(Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)));
+            new StandbyLoadStatement(Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)));
 
     private GridDatabase database;
     private EmbeddedGrid grid;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.client.direct.DirectGrid;
+import io.throughline.client.direct.DirectMap;
+import io.throughline.client.direct.Sending;
+import io.throughline.client.direct.Turns;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Shard;
-import io.throughline.mapstore.direct.DirectGrid;
-import io.throughline.mapstore.direct.DirectMap;
-import io.throughline.mapstore.direct.Sending;
-import io.throughline.mapstore.direct.Turns;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;

@@ -12,7 +12,7 @@ import com.sun.management.ThreadMXBean;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.writer.GridMembers;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -6,10 +6,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -39,7 +39,7 @@ class TombstonePurgeTest {
         try (ShardPool pool = pool(config);
                 TombstonePurge purge = new TombstonePurge(
                         List.of(pool),
-                        config.maps().stream().map(Table::of).toList(),
+                        config.maps().stream().map(Tables::of).toList(),
                         Duration.ofHours(1),
                         () -> true)) {
             try (Connection other = database.connect("shard-1");

@@ -8,6 +8,7 @@ import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.migration.SchemaMigration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,11 +7,13 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.statement.TableLocks;
-import io.throughline.mapstore.table.SharedTable;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.entries.SharedTable;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -62,7 +64,7 @@ class SharedTablesTest {
     }
 
     private Table table(String map) {
-        return Table.of(config(ORDERS).map(map).orElseThrow());
+        return Tables.of(config(ORDERS).map(map).orElseThrow());
     }
 
     @ParameterizedTest

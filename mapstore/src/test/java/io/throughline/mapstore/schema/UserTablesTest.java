@@ -9,6 +9,7 @@ import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
+import io.throughline.mapstore.migration.SchemaMigration;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -25,7 +25,7 @@ class HazelcastLinksTest {
     @CsvSource({
         "a call, METHOD com/hazelcast/config/Config getUserContext ",
         "a field, FIELD com/hazelcast/instance/impl/HazelcastInstanceImpl node ",
-        "an inherited field, FIELD io/throughline/mapstore/hazelcast/correction/IndexedAttributes keyData ",
+        "an inherited field, FIELD io/throughline/mapstore/hazelcast/correction/index/IndexedAttributes keyData ",
         "an override, METHOD com/hazelcast/query/impl/CachedQueryEntry getAttributeValue ",
         "a lambda, METHOD com/hazelcast/logging/LogListener log ",
         "an implementation, CONCRETE io/throughline/mapstore/ThroughlineListener"

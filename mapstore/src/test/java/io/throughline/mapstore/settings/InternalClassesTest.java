@@ -43,12 +43,12 @@ class InternalClassesTest {
     /** The compiler copies constants, such as the types of messages, so their classes are not among the links. */
     private static List<String> imports() throws IOException {
         List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"));
-                Stream<Path> ofTls = Files.walk(Path.of("../grid-tls/src/main/java"))) {
-            for (Path file : Stream.concat(files, ofTls)
-                    .filter(path -> path.toString().endsWith(".java"))
-                    .toList()) {
-                lines.addAll(Files.readAllLines(file));
+        for (String module : List.of("grid-tls", "grid-core", "mapstore")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                    lines.addAll(Files.readAllLines(file));
+                }
             }
         }
         return lines.stream()

@@ -6,7 +6,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.EvictionPolicy;
 import com.hazelcast.config.MapConfig;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

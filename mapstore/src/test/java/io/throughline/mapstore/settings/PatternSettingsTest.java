@@ -11,7 +11,7 @@ import com.hazelcast.config.matcher.RegexConfigPatternMatcher;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,13 @@ package io.throughline.mapstore.statement;
 
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.table.SqlTerms;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -32,7 +33,7 @@ final class CheckCost {
     private static final int KEYS = 20_000;
     private static final String VALUE = "v".repeat(200);
     static final UUID MEMBER = new UUID(1, 2);
-    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
 
     /** The statements, each with one thing more than the one before it. */
     private enum Variant {

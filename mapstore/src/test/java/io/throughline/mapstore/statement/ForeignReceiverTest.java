@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.throughline.client.direct.Sending;
 import io.throughline.localpostgres.handmade.HandMadeServer;
-import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.fixture.OneServerGrid;
 import java.io.IOException;
 import java.sql.Connection;

@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.writer.WriterStamp;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -64,7 +64,7 @@ class InterceptedRowsTest {
     }
 
     private static RowWrite put(GridConfig config, String map) {
-        Table table = Table.of(config.map(map).orElseThrow());
+        Table table = Tables.of(config.map(map).orElseThrow());
         return new RowWrite(RowAddress.of(Verb.PUT, table, "key", 0, SHARD), new ColumnValue("first", 5), null);
     }
 

@@ -4,14 +4,14 @@ import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.folder.Tree;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.writer.WriterStamp;
+import io.throughline.mapstore.table.open.Tables;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ final class PoolerCost {
                     variant("settings in each transaction", primary, true, SETTINGS),
                     variant("and no prepared statements", primary, false, SETTINGS));
             for (int rows : new int[] {1, 16, 64}) {
-                compare(variants, Table.of(config.maps().get(0)), rows);
+                compare(variants, Tables.of(config.maps().get(0)), rows);
             }
         }
         Tree.delete(folder);

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,7 +22,7 @@ class ExpiredRowLookUpTest {
     void an_expired_row_shows_its_value_and_its_time_but_is_no_entry(GridDatabase database) throws SQLException {
         GridConfig config = database.config(database.yaml() + "  codes: {value-format: text, entry-ttl: row}\n");
         SchemaMigration.migrate(config);
-        Table table = Table.of(config.map("codes").orElseThrow());
+        Table table = Tables.of(config.map("codes").orElseThrow());
         Table.Audit audit = table.audit(List.of(), false, key -> 0);
         database.execute("shard-1", """
                 INSERT INTO codes.entries (key, partition, value, written_at, expires_at)

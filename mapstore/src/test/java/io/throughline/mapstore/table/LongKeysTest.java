@@ -10,24 +10,25 @@ import com.hazelcast.map.listener.EntryExpiredListener;
 import com.hazelcast.query.Predicates;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.client.direct.DirectGrid;
+import io.throughline.client.direct.DirectMap;
+import io.throughline.client.direct.DirectOperation;
+import io.throughline.client.direct.Sending;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.direct.DirectGrid;
-import io.throughline.mapstore.direct.DirectMap;
-import io.throughline.mapstore.direct.DirectOperation;
-import io.throughline.mapstore.direct.Sending;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
-import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.TableLocks;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -105,7 +106,7 @@ class LongKeysTest {
     }
 
     private Table table(String name) {
-        return Table.of(config.map(name).orElseThrow());
+        return Tables.of(config.map(name).orElseThrow());
     }
 
     private String shardOf(String key) {

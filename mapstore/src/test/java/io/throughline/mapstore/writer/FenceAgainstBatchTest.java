@@ -8,16 +8,18 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.statement.BatchReply;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.WriteStatement;
+import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -50,7 +52,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class FenceAgainstBatchTest {
 
-    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int ROWS = 16;
 
     private GridDatabase database;

@@ -18,7 +18,7 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.RowHistory;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
-import io.throughline.mapstore.hazelcast.access.PartitionGains;
+import io.throughline.mapstore.hazelcast.node.PartitionGains;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -24,20 +24,22 @@ import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.FixedRoutes;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.access.MemberPartitions;
+import io.throughline.mapstore.hazelcast.node.MemberPartitions;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.LoadBudget;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardMetrics;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.shard.Standbys;
 import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import io.throughline.mapstore.writer.Duties.Gain;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -60,7 +62,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 class OnItsWayAgainTest {
 
-    private static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
+    private static final Table KV = Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final int PARTITION = 2;
 

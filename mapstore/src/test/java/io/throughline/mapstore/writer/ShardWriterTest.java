@@ -13,7 +13,7 @@ import com.hazelcast.internal.partition.InternalPartition;
 import com.hazelcast.internal.partition.InternalPartitionService;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.fixture.FixedRoutes;
-import io.throughline.mapstore.hazelcast.access.MemberPartitions;
+import io.throughline.mapstore.hazelcast.node.MemberPartitions;
 import io.throughline.mapstore.shard.ShardPool;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

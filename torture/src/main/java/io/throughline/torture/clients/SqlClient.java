@@ -4,7 +4,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.torture.format.KeyTexts;

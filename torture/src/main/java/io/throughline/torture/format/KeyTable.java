@@ -1,7 +1,7 @@
 package io.throughline.torture.format;
 
 import io.throughline.mapstore.config.KeyFormat;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.MapName;

@@ -1,8 +1,8 @@
 package io.throughline.torture.grid;
 
+import io.throughline.admin.users.UserRight;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
-import io.throughline.mapstore.grants.UserRight;
 import io.throughline.torture.history.MapName;
 import java.util.List;
 import java.util.Locale;

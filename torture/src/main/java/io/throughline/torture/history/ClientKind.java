@@ -4,7 +4,7 @@ package io.throughline.torture.history;
 public enum ClientKind {
     /** The stock Hazelcast client. */
     PLAIN,
-    /** The resilient map of {@code grid-client}. */
+    /** The resilient map for Java. */
     RESILIENT,
     /** A member within the application's own JVM. */
     EMBEDDED,

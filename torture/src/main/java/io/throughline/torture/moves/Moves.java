@@ -1,7 +1,7 @@
 package io.throughline.torture.moves;
 
+import io.throughline.admin.CurrentShards;
 import io.throughline.cli.local.GridFiles;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.TortureGrid;

@@ -1,6 +1,6 @@
 package io.throughline.torture.workload;
 
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

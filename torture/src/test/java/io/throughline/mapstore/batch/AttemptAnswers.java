@@ -8,7 +8,7 @@ import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
-import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ public final class AttemptAnswers {
                 new RowWrite(
                         RowAddress.of(
                                 Verb.PUT,
-                                Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)),
+                                Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100)),
                                 "k",
                                 0,
                                 "shard-1"),

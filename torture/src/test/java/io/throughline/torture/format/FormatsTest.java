@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.workload.KeyGroups;

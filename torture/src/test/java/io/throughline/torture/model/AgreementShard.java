@@ -2,14 +2,15 @@ package io.throughline.torture.model;
 
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.RowOperation.Verb;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
-import io.throughline.mapstore.writer.WriterStamp;
+import io.throughline.mapstore.table.open.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import java.util.UUID;
 /** A real shard with rows as the model describes them. */
 final class AgreementShard implements AutoCloseable {
 
-    static final Table KV = Table.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100));
+    static final Table KV = Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 100));
     static final WriterStamp STAMP = new WriterStamp(new UUID(1, 2), 0);
 
     private static final String NOW = "(extract(epoch FROM clock_timestamp()) * 1000)::bigint";

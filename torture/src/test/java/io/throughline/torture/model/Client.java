@@ -1,6 +1,6 @@
 package io.throughline.torture.model;
 
-import io.throughline.mapstore.direct.SentCopies;
+import io.throughline.client.direct.SentCopies;
 
 /**
  * A client with its script.

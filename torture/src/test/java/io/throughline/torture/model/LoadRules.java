@@ -1,8 +1,8 @@
 package io.throughline.torture.model;
 
 import io.throughline.mapstore.statement.LoadStatement;
-import io.throughline.mapstore.writer.WriterRow;
-import io.throughline.mapstore.writer.WriterStamp;
+import io.throughline.mapstore.statement.WriterRow;
+import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.torture.model.Message.Request;
 import io.throughline.torture.model.Scenario.Trait;
 import io.throughline.torture.model.Work.Answer;

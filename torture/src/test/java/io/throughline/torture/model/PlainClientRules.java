@@ -1,6 +1,6 @@
 package io.throughline.torture.model;
 
-import io.throughline.mapstore.direct.SentCopies;
+import io.throughline.client.direct.SentCopies;
 import io.throughline.torture.model.Client.Phase;
 import io.throughline.torture.model.Member.Life;
 import io.throughline.torture.model.Message.Request;

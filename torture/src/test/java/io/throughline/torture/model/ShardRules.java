@@ -1,7 +1,7 @@
 package io.throughline.torture.model;
 
+import io.throughline.client.direct.SentCopies;
 import io.throughline.mapstore.attempt.AttemptOutcome;
-import io.throughline.mapstore.direct.SentCopies;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.Obstacle;
 import io.throughline.torture.model.Client.Phase;

@@ -53,7 +53,7 @@ enum Sabotage {
     PROCESSOR_OVERWRITES_ROWS(
             Run.of("none").with(3, "java", "bulk"),
             List.of(),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/HeldValues", "inPlaceOf")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/HeldValues", "inPlaceOf")),
 
     /** A transaction takes its lock only when its turn has come, so other writers get past it. */
     TRANSACTION_LOCKS(
@@ -62,8 +62,8 @@ enum Sabotage {
                     OtherClass.uncorrected("tx/TxnLockAndGetOperation"),
                     OtherClass.uncorrected("tx/TxnSetOperation"),
                     OtherClass.uncorrected("tx/TxnDeleteOperation")),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/TransactionLocks", "arrived"),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/TransactionLocks", "ended")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/TransactionLocks", "arrived"),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/TransactionLocks", "ended")),
 
     /** A key that was sent to another partition than its own is acknowledged and not stored. */
     PARTITIONING_STRATEGY(
@@ -72,15 +72,16 @@ enum Sabotage {
                     "io/throughline/mapstore/store/GridMapStore",
                     "io/throughline/mapstore/hazelcast/access/HazelcastRuntime",
                     "io/throughline/torture/sabotage/EveryThread")),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/InputCheck", "checkKey")),
+            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/record/InputCheck", "checkKey")),
 
     /** Backups run an entry processor again, on what they hold or load themselves. */
     BACKUPS_LOAD(
             Run.of("none").with(3, "java", "sum"),
             List.of(OtherClass.uncorrected("operation/EntryOperation")),
-            new EmptyMethod("io/throughline/mapstore/hazelcast/correction/GridRecordStore", "loadRecordOrNull", true),
             new EmptyMethod(
-                    "io/throughline/mapstore/hazelcast/correction/GridRecordStore",
+                    "io/throughline/mapstore/hazelcast/correction/record/GridRecordStore", "loadRecordOrNull", true),
+            new EmptyMethod(
+                    "io/throughline/mapstore/hazelcast/correction/record/GridRecordStore",
                     "putBackupForEntryProcessor",
                     true)),
 
@@ -117,7 +118,7 @@ enum Sabotage {
         /** Leaves an operation to Hazelcast's own steps: no operation is an instance of {@code Void}. */
         private static OtherClass uncorrected(String operation) {
             return new OtherClass(
-                    "io/throughline/mapstore/hazelcast/correction/Corrections",
+                    "io/throughline/mapstore/hazelcast/correction/record/Corrections",
                     "com/hazelcast/map/impl/" + operation,
                     "java/lang/Void");
         }

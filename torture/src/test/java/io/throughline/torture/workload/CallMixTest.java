@@ -2,7 +2,7 @@ package io.throughline.torture.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Request;

@@ -1,7 +1,7 @@
 package io.throughline.bench.ignite;
 
 import io.throughline.bench.compare.peers.ShardPools;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.nio.file.Path;
 import javax.cache.configuration.Factory;
 import javax.sql.DataSource;

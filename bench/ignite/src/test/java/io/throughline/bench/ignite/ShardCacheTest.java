@@ -2,7 +2,7 @@ package io.throughline.bench.ignite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.throughline.bench.infinispan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.bench.compare.peers.OtherGrid;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.throughline.bench.micro;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import com.hazelcast.internal.util.HashUtil;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;

@@ -1,6 +1,6 @@
 package io.throughline.bench.compare.peers;
 
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -10,7 +10,7 @@ import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.config.WholeMapCalls;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.row.KeyType;
 import java.time.Duration;
 import java.util.Arrays;

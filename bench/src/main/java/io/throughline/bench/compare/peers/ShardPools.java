@@ -6,7 +6,7 @@ import io.throughline.mapstore.config.DatabaseConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.direct.KeyPartition;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

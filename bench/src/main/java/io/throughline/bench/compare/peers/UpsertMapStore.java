@@ -3,7 +3,7 @@ package io.throughline.bench.compare.peers;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.MapLoaderLifecycleSupport;
 import com.hazelcast.map.MapStore;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package io.throughline.bench.compare.topology;
 
+import io.throughline.admin.users.UserRight;
 import io.throughline.bench.compare.peers.OtherGrid;
 import io.throughline.bench.compare.peers.OtherMember;
 import io.throughline.bench.compare.peers.Peer;
@@ -8,9 +9,8 @@ import io.throughline.cli.LocalUsers;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.Right;
-import io.throughline.mapstore.grants.UserRight;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.member.pages.GridLogin;
 import io.throughline.member.pages.MemberPages;

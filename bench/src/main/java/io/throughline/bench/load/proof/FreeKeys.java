@@ -1,11 +1,11 @@
 package io.throughline.bench.load.proof;
 
+import io.throughline.admin.CurrentShards;
 import io.throughline.bench.load.format.KeyForm;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.NodeConnections;
-import io.throughline.mapstore.admin.CurrentShards;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;

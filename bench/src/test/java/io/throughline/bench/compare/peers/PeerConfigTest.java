@@ -7,7 +7,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.YamlConfigBuilder;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.member.config.HazelcastYaml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.throughline.spring.cache;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.client.ResilientGrid;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.spring.ThroughlineAutoConfiguration;
 import io.throughline.spring.ThroughlineProperties;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.throughline.mapstore.feature.combining;
 
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MapWiring;

@@ -5,7 +5,7 @@ import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
-import io.throughline.mapstore.hazelcast.correction.LocalOperation;
+import io.throughline.mapstore.hazelcast.correction.record.LocalOperation;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Expiry;

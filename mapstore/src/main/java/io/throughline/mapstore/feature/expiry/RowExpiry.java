@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.row.RowOperation.Verb;
@@ -17,6 +17,7 @@ import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.store.RouteFollower;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import io.throughline.mapstore.writer.Ownership;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class RowExpiry implements Feature {
     public void attach(MemberShard shard) {
         List<Table> tables = core.config().tables().stream()
                 .filter(GridMapConfig::rowsExpire)
-                .map(Table::of)
+                .map(Tables::of)
                 .toList();
         if (!tables.isEmpty()) {
             shard.add(new ExpiryPurge(shard.pool(), tables, () -> writablePartitions(shard.name()), ends));

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.feed;
 
+import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.table.ChangeNotes;
-import io.throughline.mapstore.writer.WriterStamp;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

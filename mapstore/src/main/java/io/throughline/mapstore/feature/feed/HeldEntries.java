@@ -9,7 +9,7 @@ import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
-import io.throughline.mapstore.hazelcast.correction.ForgetOperation;
+import io.throughline.mapstore.hazelcast.correction.record.ForgetOperation;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;

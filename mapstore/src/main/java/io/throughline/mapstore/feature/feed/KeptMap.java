@@ -1,6 +1,6 @@
 package io.throughline.mapstore.feature.feed;
 
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.table.RowAddress;

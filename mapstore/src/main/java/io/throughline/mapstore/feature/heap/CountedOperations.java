@@ -18,7 +18,7 @@ import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.map.impl.tx.MapTxnOperation;
 import com.hazelcast.spi.impl.operationservice.BackupOperation;
 import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
-import io.throughline.mapstore.hazelcast.correction.LocalOperation;
+import io.throughline.mapstore.hazelcast.correction.record.LocalOperation;
 import io.throughline.mapstore.heap.Allowance;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.heap.PartitionClaims;

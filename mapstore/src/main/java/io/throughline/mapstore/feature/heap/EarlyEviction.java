@@ -12,7 +12,7 @@ import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.micrometer.core.instrument.Counter;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.heap.HeapLimits;
 import java.util.ArrayList;

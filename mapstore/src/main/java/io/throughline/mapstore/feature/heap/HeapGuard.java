@@ -11,7 +11,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.feature.heap.EarlyEviction.Held;
 import io.throughline.mapstore.hazelcast.Patches;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;

@@ -27,8 +27,8 @@ import com.hazelcast.client.impl.protocol.codec.TransactionalMapPutCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionCommitCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionPrepareCodec;
 import com.hazelcast.client.impl.protocol.codec.XATransactionRollbackCodec;
-import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
-import io.throughline.mapstore.hazelcast.shared.ReadMessage;
+import io.throughline.mapstore.hazelcast.access.EvictionMessage;
+import io.throughline.mapstore.hazelcast.access.ReadMessage;
 
 /** What a client's request means for the heap. */
 enum RequestKind {

@@ -14,9 +14,9 @@ import com.hazelcast.internal.crdt.pncounter.PNCounterImpl;
 import com.hazelcast.internal.crdt.pncounter.PNCounterService;
 import com.hazelcast.ringbuffer.impl.RingbufferService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import io.throughline.mapstore.internal.Structure.Calls;
-import io.throughline.mapstore.internal.Structure.Kind;
-import io.throughline.mapstore.internal.Structure.Storage;
+import io.throughline.mapstore.inventory.Structure.Calls;
+import io.throughline.mapstore.inventory.Structure.Kind;
+import io.throughline.mapstore.inventory.Structure.Storage;
 import java.util.Map;
 
 /** The part of a {@link StructureCount} for collections and counters, which a member holds whole. For one thread. */

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.inventory;
 
-import io.throughline.mapstore.internal.Inventory;
-import io.throughline.mapstore.internal.Structure;
+import io.throughline.mapstore.inventory.Inventory;
+import io.throughline.mapstore.inventory.Structure;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;

@@ -2,10 +2,10 @@ package io.throughline.mapstore.feature.inventory;
 
 import com.hazelcast.ringbuffer.impl.RingbufferService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import io.throughline.mapstore.internal.Inventory;
-import io.throughline.mapstore.internal.Structure;
-import io.throughline.mapstore.internal.Structure.Kind;
-import io.throughline.mapstore.internal.Structure.Storage;
+import io.throughline.mapstore.inventory.Inventory;
+import io.throughline.mapstore.inventory.Structure;
+import io.throughline.mapstore.inventory.Structure.Kind;
+import io.throughline.mapstore.inventory.Structure.Storage;
 import io.throughline.mapstore.store.MemberCore;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.feature.inventory;
 
-import io.throughline.mapstore.internal.Structure;
-import io.throughline.mapstore.internal.Structure.Calls;
-import io.throughline.mapstore.internal.Structure.Kind;
-import io.throughline.mapstore.internal.Structure.Storage;
+import io.throughline.mapstore.inventory.Structure;
+import io.throughline.mapstore.inventory.Structure.Calls;
+import io.throughline.mapstore.inventory.Structure.Kind;
+import io.throughline.mapstore.inventory.Structure.Storage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

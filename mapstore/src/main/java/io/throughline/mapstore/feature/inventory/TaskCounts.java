@@ -7,7 +7,7 @@ import com.hazelcast.scheduledexecutor.impl.AbstractScheduledExecutorContainerHo
 import com.hazelcast.scheduledexecutor.impl.DistributedScheduledExecutorService;
 import com.hazelcast.scheduledexecutor.impl.ScheduledExecutorContainer;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import io.throughline.mapstore.internal.Structure.Kind;
+import io.throughline.mapstore.inventory.Structure.Kind;
 import java.util.Map;
 import java.util.stream.Stream;
 

@@ -2,7 +2,7 @@ package io.throughline.mapstore.feature.loading;
 
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
-import io.throughline.mapstore.table.MemberTables;
+import io.throughline.mapstore.table.open.MemberTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.loading;
 
 import io.throughline.mapstore.LoadProgress;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.store.Feature;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MapWiring;

@@ -1,6 +1,6 @@
 package io.throughline.mapstore.feature.loading;
 
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.table.Table.Pages.StoredKey;
 import java.util.ArrayList;

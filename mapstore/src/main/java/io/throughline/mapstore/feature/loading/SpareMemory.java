@@ -4,7 +4,7 @@ import com.hazelcast.config.EvictionConfig;
 import com.hazelcast.config.EvictionPolicy;
 import com.hazelcast.config.MaxSizePolicy;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import java.util.function.BooleanSupplier;
 
 /**

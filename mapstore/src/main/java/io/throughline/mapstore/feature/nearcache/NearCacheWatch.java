@@ -4,7 +4,7 @@ import com.hazelcast.client.Client;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.access.MemberMaps;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.internal.NearCacheRules;
 import java.time.Duration;
 import java.util.HashSet;

@@ -11,7 +11,7 @@ import com.hazelcast.spi.impl.operationservice.BackupAwareOperation;
 import com.hazelcast.spi.impl.operationservice.MutatingOperation;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.feature.refresh.RefreshAhead.Seen;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -12,7 +12,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.feature.security.MessageRules.Rule;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
-import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
+import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.security;
 
 import com.hazelcast.internal.nio.Connection;
-import io.throughline.mapstore.config.LiveSecurity;
 import io.throughline.mapstore.config.SecurityConfig;
+import io.throughline.mapstore.config.reader.LiveSecurity;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

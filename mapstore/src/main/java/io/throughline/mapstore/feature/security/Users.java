@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.security;
 
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.LiveSecurity;
+import io.throughline.mapstore.config.reader.LiveSecurity;
 import io.throughline.mapstore.grants.Grants;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.store.MemberCore;

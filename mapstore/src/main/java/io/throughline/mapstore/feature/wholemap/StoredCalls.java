@@ -21,7 +21,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.hazelcast.Patches;
-import io.throughline.mapstore.hazelcast.correction.TypedPredicates;
+import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.heap.HeapLimits;
 import io.throughline.mapstore.store.Feature;
@@ -30,8 +30,9 @@ import io.throughline.mapstore.store.MapWiring;
 import io.throughline.mapstore.store.MemberCore;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.store.RouteFollower;
-import io.throughline.mapstore.table.MemberTables;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.MemberTables;
+import io.throughline.mapstore.table.open.Tables;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -155,7 +156,7 @@ public final class StoredCalls implements Feature {
     }
 
     private Table tableOf(GridMapConfig map) {
-        return map.hasUserTable() ? memberTables.of(map) : tables.get(map, Table::of);
+        return map.hasUserTable() ? memberTables.of(map) : tables.get(map, Tables::of);
     }
 
     private boolean isWritable(String name) {

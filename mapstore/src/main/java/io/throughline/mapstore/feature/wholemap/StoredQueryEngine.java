@@ -5,7 +5,7 @@ import com.hazelcast.map.impl.query.Query;
 import com.hazelcast.map.impl.query.QueryEngine;
 import com.hazelcast.map.impl.query.Result;
 import com.hazelcast.map.impl.query.Target;
-import io.throughline.mapstore.hazelcast.correction.TransactionMap;
+import io.throughline.mapstore.hazelcast.correction.transaction.TransactionMap;
 
 /** The query engine of a member's own maps and of transactions. A query for the local entries means memory, unless the map is plain. */
 record StoredQueryEngine(StoredCalls calls, QueryEngine hazelcasts) implements TransactionMap.RowQueries {

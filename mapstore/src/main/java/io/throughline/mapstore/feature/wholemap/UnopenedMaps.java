@@ -16,8 +16,9 @@ import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.store.MemberCore;
-import io.throughline.mapstore.table.SharedTable;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.entries.SharedTable;
+import io.throughline.mapstore.table.open.Tables;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
@@ -119,7 +120,7 @@ final class UnopenedMaps implements AutoCloseable {
                             .filter(map -> map.declaredAs().equals(table.declaredAs()))
                             .isPresent());
         }
-        Table.Scans rows = Table.of(table).scans(pieceBytes);
+        Table.Scans rows = Tables.of(table).scans(pieceBytes);
         return shares.filter(share -> scanners.of(share)
                         .run(
                                 table,

@@ -12,7 +12,7 @@ import com.hazelcast.map.impl.operation.steps.engine.Step;
 import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import io.throughline.mapstore.batch.PendingLoad;
 import io.throughline.mapstore.hazelcast.access.Serialization;
-import io.throughline.mapstore.hazelcast.correction.InputCheck;
+import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.ArrayList;
 import java.util.Collection;

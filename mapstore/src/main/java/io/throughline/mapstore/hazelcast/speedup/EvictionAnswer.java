@@ -3,7 +3,7 @@ package io.throughline.mapstore.hazelcast.speedup;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
-import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
+import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.ArrayList;
 import java.util.Collections;

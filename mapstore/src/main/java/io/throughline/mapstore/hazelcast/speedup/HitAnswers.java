@@ -7,7 +7,7 @@ import com.hazelcast.client.impl.protocol.codec.MapGetAllCodec;
 import com.hazelcast.client.impl.protocol.codec.MapGetCodec;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.server.ServerConnection;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

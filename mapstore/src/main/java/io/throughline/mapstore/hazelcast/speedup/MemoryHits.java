@@ -10,7 +10,7 @@ import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import java.util.ArrayList;
 import java.util.Collection;

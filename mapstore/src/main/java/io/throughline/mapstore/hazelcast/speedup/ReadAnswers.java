@@ -3,7 +3,7 @@ package io.throughline.mapstore.hazelcast.speedup;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
-import io.throughline.mapstore.hazelcast.shared.ReadMessage;
+import io.throughline.mapstore.hazelcast.access.ReadMessage;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

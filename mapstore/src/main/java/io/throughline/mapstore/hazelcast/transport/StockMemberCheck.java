@@ -10,7 +10,7 @@ import com.hazelcast.spi.impl.servicemanager.ServiceDescriptorProvider;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.ThroughlineListener;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
-import io.throughline.mapstore.config.GridConfigReader;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.nio.file.Path;
 import java.util.Objects;

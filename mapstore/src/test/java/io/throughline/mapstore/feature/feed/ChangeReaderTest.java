@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridConfigReader;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
+import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.OneServerGrid;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.schema.UserTables;
 import io.throughline.mapstore.table.TableCatalog;
 import java.io.IOException;

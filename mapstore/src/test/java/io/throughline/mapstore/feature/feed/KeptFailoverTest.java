@@ -15,7 +15,7 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
-import io.throughline.mapstore.schema.SchemaMigration;
+import io.throughline.mapstore.migration.SchemaMigration;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -9,19 +9,19 @@ import io.throughline.mapstore.LoadProgress;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.InitialLoad;
-import io.throughline.mapstore.direct.KeyPartition;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.routing.LiveRoutes;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.ShardMap;
-import io.throughline.mapstore.schema.SchemaMigration;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
-import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -124,7 +124,7 @@ class LoadsAcrossMovesTest {
             return false;
         });
         try (MapLoads loads =
-                new MapLoads(internals, name -> Table.of(config.map(name).orElseThrow()), sources, PATIENCE, memory)) {
+                new MapLoads(internals, name -> Tables.of(config.map(name).orElseThrow()), sources, PATIENCE, memory)) {
             loads.loadAtStart(map, InitialLoad.ALL);
             await().atMost(PATIENCE).until(() -> loads.progress().get(0).ended());
             assertThat(loads.progress()).containsExactly(new LoadProgress(map, KEYS.size(), 100, true, ""));

@@ -24,6 +24,7 @@ import io.throughline.mapstore.routing.ShardMap;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.table.Table;
+import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -199,7 +200,7 @@ class MapLoadsTest {
                         new SimpleMeterRegistry()))
                 .toList();
         var member = MemberInternals.of(grid.member(0));
-        Function<String, Table> tables = map -> Table.of(config.map(map).orElseThrow());
+        Function<String, Table> tables = map -> Tables.of(config.map(map).orElseThrow());
         Placement placement = Placement.fixed(
                 UUID.randomUUID(), config.shards(), ShardMap.initial(config.partitions(), config.shardNames()));
         KeySources sources = new KeySources(pools, new LiveRoutes(placement, Map.of()), shard -> {});

@@ -28,7 +28,7 @@ import io.throughline.mapstore.fixture.FaultProxy.Direction;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
-import io.throughline.mapstore.hazelcast.correction.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.sql.Connection;

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
-import com.hazelcast.nio.ObjectDataInput;
-import com.hazelcast.nio.ObjectDataOutput;
-import com.hazelcast.nio.serialization.DataSerializable;
 import com.hazelcast.query.Predicate;
 import io.throughline.localpostgres.Node;
+import io.throughline.mapstore.fixture.AppendX;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
@@ -19,7 +16,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -111,21 +107,6 @@ class InterruptedCallsTest {
         } finally {
             replay.accept("resume");
         }
-    }
-
-    public static final class AppendX implements EntryProcessor<String, String, Boolean>, DataSerializable {
-
-        @Override
-        public Boolean process(Map.Entry<String, String> entry) {
-            entry.setValue(entry.getValue() + "x");
-            return true;
-        }
-
-        @Override
-        public void writeData(ObjectDataOutput out) {}
-
-        @Override
-        public void readData(ObjectDataInput in) {}
     }
 
     @Test

@@ -11,7 +11,7 @@ import com.hazelcast.client.impl.protocol.ClientMessageWriter;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
-import io.throughline.mapstore.hazelcast.shared.EvictionMessage;
+import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.io.File;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.throughline.torture.model.batches;
 
-import io.throughline.mapstore.direct.SentCopies;
-import io.throughline.mapstore.direct.SentCopies.Said;
+import io.throughline.client.direct.SentCopies;
+import io.throughline.client.direct.SentCopies.Said;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.torture.model.GuardedRow;
 import io.throughline.torture.model.Property;

@@ -1,6 +1,6 @@
 package io.throughline.torture.model.batches;
 
-import io.throughline.mapstore.direct.SentCopies;
+import io.throughline.client.direct.SentCopies;
 
 /**
  * One call of the client that sends batches.

@@ -1,0 +1,153 @@
+package io.throughline.admin.inspection;
+
+import static java.util.stream.Collectors.joining;
+
+import io.throughline.admin.setup.ReplicationState;
+import io.throughline.admin.setup.StandbyCheck;
+import io.throughline.mapstore.config.Durability;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.internal.Finding;
+import io.throughline.mapstore.internal.Finding.Level;
+import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.shard.Receivers.Receiver;
+import io.throughline.mapstore.shard.ShardFault;
+import io.throughline.mapstore.shard.ShardProbe;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the servers of one shard in turn, and then says whether its writes are as safe as {@code durability} promises. */
+final class ShardReplication {
+
+    private static final Logger log = LoggerFactory.getLogger(ShardReplication.class);
+
+    private final GridConfig config;
+    private final ShardConfig shard;
+    private final Map<HostAndPort, List<ShardFault>> faultsOfPrimaries = new LinkedHashMap<>();
+
+    /** Empty unless the grid has standbys: a provider may not implement what reports on PostgreSQL's own replication. */
+    private final List<ReplicationState> states = new ArrayList<>();
+
+    private final Map<HostAndPort, Long> positions = new HashMap<>();
+
+    ShardReplication(GridConfig config, ShardConfig shard) {
+        this.config = config;
+        this.shard = shard;
+    }
+
+    /** @param connection with the members' role */
+    void read(HostAndPort host, Connection connection, boolean primary) throws SQLException {
+        if (primary) {
+            faultsOfPrimaries.put(host, ShardProbe.faults(connection, config));
+        }
+        if (config.durability() == Durability.STANDBYS) {
+            states.add(ReplicationState.read(host, connection));
+            try {
+                String query = primary ? StandbyCheck.KEEPS_WAL_FROM : StandbyCheck.NEEDS_WAL_FROM;
+                positions.put(host, Long.valueOf(Queries.one(connection, query)));
+            } catch (SQLException e) {
+                log.debug("{} tells no WAL position, so the reason for a standby that is stuck is less exact", host, e);
+            }
+        }
+    }
+
+    List<Finding> findings() {
+        List<Finding> findings = new ArrayList<>();
+        faultsOfPrimaries.forEach((host, faults) -> findings.addAll(ofPrimary(host, faults)));
+        StandbyCheck check = faultsOfPrimaries.size() == 1
+                ? check(faultsOfPrimaries.keySet().iterator().next())
+                : null;
+        for (ReplicationState standby : states) {
+            if (!standby.primary() && standby.quorum().isEmpty()) {
+                findings.add(finding(
+                        Level.BREAKS_PROMISE,
+                        standby.host(),
+                        "replication",
+                        "its synchronous_standby_names is empty: once promoted it would commit alone. List the shard's"
+                                + " other servers there" + (check == null ? "" : ": " + check.quorumSetting())
+                                + ". Under Patroni, list the cluster's members in postgresql.base.conf instead"));
+            }
+        }
+        if (check != null) {
+            findings.addAll(check.findings(positions));
+        }
+        if (faultsOfPrimaries.isEmpty()
+                && !states.isEmpty()
+                && states.size() == shard.hosts().size()) {
+            findings.add(new Finding(
+                    Level.BREAKS_PROMISE,
+                    shard.name(),
+                    "primary",
+                    "all of its servers are standbys. Promote the one that has received the most WAL, by SELECT"
+                            + " pg_promote(), or add the primary to its hosts"));
+        }
+        return findings;
+    }
+
+    private List<Finding> ofPrimary(HostAndPort host, List<ShardFault> faults) {
+        List<Finding> findings = new ArrayList<>();
+        StandbyCheck check = check(host);
+        for (ShardFault fault : faults) {
+            boolean ofQuorum = fault.text().contains("synchronous_standby_names")
+                    || fault.text().contains("synchronous standby");
+            findings.add(finding(
+                    fault.effect() == ShardFault.Effect.SLOW ? Level.COSTS_SPEED : Level.BREAKS_PROMISE,
+                    host,
+                    fault.check().equals("standbys") ? "replication" : fault.check(),
+                    fault.text() + (check != null && ofQuorum ? ". " + check.wayToAQuorum() : "")));
+        }
+        if (faults.isEmpty()) {
+            String promise =
+                    "a write is acknowledged when " + config.durability().promise() + " (durability: "
+                            + config.durability().key() + ")";
+            findings.add(
+                    check == null
+                            ? finding(Level.FINE, host, "durability", promise)
+                            : finding(Level.FINE, host, "replication", promise + ". " + quorumOf(host)));
+        }
+        return findings;
+    }
+
+    private String quorumOf(HostAndPort primary) {
+        List<String> names = states.stream()
+                .filter(state -> state.host().equals(primary))
+                .flatMap(state -> state.physicalStandbys().stream())
+                .filter(standby -> standby.streaming() && standby.inQuorum())
+                .map(Receiver::name)
+                .toList();
+        return "A commit waits for the disk of a standby, of " + names.size() + " that are connected: "
+                + String.join(", ", names);
+    }
+
+    /** How to make the other primaries standbys of the first. */
+    String recipe(List<HostAndPort> primaries) {
+        StandbyCheck check = check(primaries.get(0));
+        return check == null
+                ? "The hosts of a shard must be one primary and its standbys"
+                : primaries.stream()
+                        .skip(1)
+                        .map(check::recipe)
+                        .collect(joining("\n", "If that is " + primaries.get(0) + ":\n", ""));
+    }
+
+    private @Nullable StandbyCheck check(HostAndPort primary) {
+        return states.stream()
+                .filter(state -> state.host().equals(primary))
+                .findFirst()
+                .map(state -> new StandbyCheck(shard, state, states))
+                .orElse(null);
+    }
+
+    private Finding finding(Level level, HostAndPort host, String check, String text) {
+        return new Finding(level, shard.name() + ", " + host, check, text);
+    }
+}

@@ -1,0 +1,106 @@
+package io.throughline.admin.shards;
+
+import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.MigrationConfig;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.migration.OwnedGrid;
+import io.throughline.mapstore.migration.RoutesSetup;
+import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.routing.Placement;
+import io.throughline.mapstore.schema.GridAgreement;
+import io.throughline.mapstore.schema.GridRecord;
+import io.throughline.mapstore.schema.GridTables;
+import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.schema.Refusals;
+import io.throughline.mapstore.schema.RouteVersions;
+import io.throughline.mapstore.schema.ShardSessions;
+import io.throughline.mapstore.schema.StartConnector;
+import io.throughline.mapstore.schema.StoredShards;
+import io.throughline.mapstore.table.ChangeNotes;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/** Takes a shard back into the grid that was restored from before a move (docs/operations/backup.md). Stateless. */
+public final class RestoredShard {
+
+    private static final String END_OLD_MOVE = """
+        SELECT format('DROP TRIGGER %I ON %s', tgname, tgrelid::regclass) FROM pg_trigger WHERE tgfoid = 'throughline.watch_move'::regproc
+        UNION ALL VALUES ('DELETE FROM throughline.move'), ('DELETE FROM throughline.move_note')""";
+
+    private RestoredShard() {}
+
+    /** Gives the shard the grid's routes, deletes its old rows of other shards' partitions, and says in sentences what is missing. */
+    public static List<String> accept(GridConfig file, MigrationConfig owner, String shard, boolean dryRun) {
+        StartConnector connector = SchemaMigration.connector(file, owner);
+        GridConfig config = new StoredShards(file, connector).config();
+        try (ShardSessions sessions = connector.open(config.shards())) {
+            Map<String, GridRecord> records = GridTables.readAll(sessions);
+            Refusals refusals = new Refusals();
+            Placement newest = new GridAgreement(config, records)
+                    .complete(refusals)
+                    .orElseThrow(refusals::exception)
+                    .placement();
+            GridRecord record = records.get(shard);
+            if (record == null
+                    || record.version() == newest.version()
+                    || !new RouteVersions(records, newest).isRestored(shard, record)) {
+                throw new StartRefusedException(
+                        "The grid has no shard " + shard + " from before a move. Nothing was changed.");
+            }
+            if (!dryRun) {
+                sessions.onEach("looking for running members", OwnedGrid::runningMembers)
+                        .values()
+                        .forEach(RestoredShard::refuseRunning);
+                sessions.run(shard, "storing the routes", connection -> adopt(connection, config, shard, newest));
+            }
+            List<Integer> then = record.shardMap().stream()
+                    .filter(row -> row.shard().equals(shard))
+                    .flatMap(row -> row.partitions().stream())
+                    .toList();
+            List<Integer> now = newest.shardMap().partitionsOf(shard);
+            return List.of(
+                    shard + (dryRun ? " would get" : " now has") + " version " + newest.version() + " of the routes.",
+                    "Partitions that have left it, and whose old rows " + (dryRun ? "would be" : "were") + " deleted: "
+                            + without(then, now),
+                    "Partitions that it has gained, and whose rows are missing: " + without(now, then));
+        }
+    }
+
+    private static void refuseRunning(List<String> members) {
+        if (!members.isEmpty()) {
+            throw new StartRefusedException("Stop the members at " + String.join(", ", members)
+                    + " first. One that was killed counts for 30 more seconds. Nothing was changed.");
+        }
+    }
+
+    private static String without(List<Integer> partitions, List<Integer> others) {
+        List<String> rest = partitions.stream()
+                .filter(partition -> !others.contains(partition))
+                .map(String::valueOf)
+                .toList();
+        return rest.isEmpty() ? "none" : String.join(",", rest);
+    }
+
+    private static void adopt(Connection owner, GridConfig config, String shard, Placement newest) throws SQLException {
+        owner.setNetworkTimeout(Runnable::run, 0);
+        owner.setAutoCommit(false);
+        Queries.execute(owner, ChangeNotes.OF_MEMBER);
+        Queries.execute(
+                owner,
+                "UPDATE throughline.writer SET fenced = true, fenced_by = member, fenced_at = now() WHERE NOT fenced");
+        RoutesSetup.install(owner, config, shard, newest);
+        for (String statement : Queries.column(owner, END_OLD_MOVE)) {
+            Queries.execute(owner, statement);
+        }
+        for (String schema : OwnedGrid.mapSchemas(owner)) {
+            Queries.execute(
+                    owner,
+                    "DELETE FROM " + TableShape.quoted(schema)
+                            + ".entries USING throughline.routes WHERE NOT served[partition + 1]");
+        }
+        owner.commit();
+    }
+}

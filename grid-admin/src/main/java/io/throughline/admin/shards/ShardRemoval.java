@@ -1,0 +1,94 @@
+package io.throughline.admin.shards;
+
+import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.migration.OwnedGrid;
+import io.throughline.mapstore.schema.GridTables;
+import io.throughline.mapstore.schema.Pause;
+import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.schema.SchemaCheck;
+import io.throughline.mapstore.schema.UserTables;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The checks before a shard is removed, and the wait after it. They change nothing. Stateless. */
+public final class ShardRemoval {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    /** Another file may have a map on such a table. */
+    private static final String GRANTED_TABLES = """
+        SELECT DISTINCT oid::regclass::text FROM pg_class, aclexplode(relacl)
+        WHERE grantee = to_regrole(?) AND relkind <> 'S' AND relnamespace NOT IN (
+            SELECT relnamespace FROM pg_class WHERE relname = 'flyway_schema_history' AND pg_get_userbyid(relowner) = current_user)""";
+
+    private ShardRemoval() {}
+
+    public static List<String> obstacles(OwnedGrid grid, String shard) {
+        GridConfig config = grid.config();
+        if (!grid.placement().has(shard)) {
+            return List.of("The grid has no shard " + shard + ". Its shards are "
+                    + String.join(", ", config.shardNames()) + ".");
+        }
+        if (!grid.isEnabled()) {
+            return List.of("The shards of this grid are fixed. Run './grid shards enable' first.");
+        }
+        List<String> obstacles = new ArrayList<>();
+        UserTables.of(shard, config.maps())
+                .forEach(
+                        map -> obstacles.add(
+                                shard + " has the table of " + map.setting()
+                                        + ", and your own tables never move. Copy it to another shard and name that one, or remove the map."));
+        grid.sessions().run(shard, "looking for rows", owner -> {
+            String member = TableShape.quoted(config.database().credentials().user());
+            String granted = String.join(", ", Queries.column(owner, GRANTED_TABLES, member));
+            if (obstacles.isEmpty() && !granted.isEmpty()) {
+                obstacles.add("Members may use your tables " + granted + " on " + shard
+                        + ". If no copy of throughline.yaml has a map on them, run there: REVOKE ALL ON " + granted
+                        + " FROM " + member);
+            }
+            int partitions = grid.placement().shardMap().partitionsOf(shard).size();
+            List<String> filled = OwnedGrid.tablesWithRows(owner);
+            if (partitions > 0) {
+                obstacles.add(shard + " still has " + partitions
+                        + " of the partitions, with their rows. Run './grid shards drain " + shard + "' first.");
+            } else if (!filled.isEmpty()) {
+                obstacles.add(
+                        shard + " still has rows in " + String.join(", ", filled) + ". Run './grid shards drain "
+                                + shard
+                                + "' to finish its last move. Rows that remain were written in SQL, so save and delete them yourself.");
+            }
+        });
+        return obstacles;
+    }
+
+    /** Returns the members that still use a removed shard. A server that does not answer as that shard has none. */
+    public static List<String> members(GridConfig config, ShardConfig shard) {
+        try (Connection connection = SchemaCheck.connector(config, Duration.ZERO)
+                .connections()
+                .primaryOf(shard)
+                .getConnection()) {
+            return GridTables.read(connection).isOf(shard.name()) ? OwnedGrid.runningMembers(connection) : List.of();
+        } catch (SQLException gone) {
+            return List.of();
+        }
+    }
+
+    /** Members fence themselves there. One that somebody else had fenced would end its process. */
+    public static void awaitMembers(GridConfig config, ShardConfig shard) {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        for (List<String> members = members(config, shard); !members.isEmpty(); members = members(config, shard)) {
+            if (System.nanoTime() - end > 0 || !Pause.of(PAUSE)) {
+                throw new StartRefusedException(
+                        shard.name() + " is removed, but the members at " + String.join(", ", members)
+                                + " still use it, so keep its servers running. See whether their throughline.yaml has a table of yours there, and run this command again.");
+            }
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.throughline.admin.users;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a change of the users has run, or would run.
+ *
+ * @param statements those of each shard, without passwords and their verifiers
+ * @param notes sentences that the operator should read
+ */
+public record UserChanges(Map<String, List<String>> statements, List<String> notes) {}

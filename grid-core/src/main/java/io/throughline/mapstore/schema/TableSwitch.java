@@ -1,0 +1,81 @@
+package io.throughline.mapstore.schema;
+
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.shard.EarlierSessions;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an existing table from being switched to {@code entry-ttl: row} or {@code semantics: plain} while members run. They would drop the
+ * times to live that they are given, and would read expired rows as entries. No table becomes plain while a resilient client of an
+ * earlier release is connected.
+ */
+public record TableSwitch(GridConfig config) {
+
+    private static final String COLUMNS = """
+            SELECT attname FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid JOIN pg_namespace ON pg_namespace.oid = relnamespace
+            WHERE nspname = ? AND relname = 'entries'""";
+
+    /** A member reports every two seconds, and fences itself when it leaves in order. */
+    private static final String RUNNING = """
+            SELECT string_agg(address, ', ' ORDER BY address)
+            FROM throughline.writer JOIN throughline.writer_seen USING (member)
+            WHERE NOT fenced AND seen_at > now() - interval '10 seconds'""";
+
+    /** Returns the reasons for which the migration must not run. */
+    public List<String> on(Connection connection) throws SQLException {
+        List<String> reasons = new ArrayList<>();
+        for (GridMapConfig map : config.tables()) {
+            if (map.rowsExpire()) {
+                check(connection, map, reasons);
+            }
+        }
+        return reasons;
+    }
+
+    /** Returns the plain tables whose maps are not plain. A migration does not switch them back, because that drops columns. */
+    public List<String> stillPlain(Connection connection) throws SQLException {
+        List<String> reasons = new ArrayList<>();
+        for (GridMapConfig map : config.createdTables()) {
+            if (!map.isPlain()
+                    && Queries.column(connection, COLUMNS, map.schema()).contains(SwitchedSetting.PLAIN.column())) {
+                ExpectedTables.of(map).onFormats(connection, config).ifPresent(reasons::add);
+            }
+        }
+        return reasons;
+    }
+
+    private void check(Connection connection, GridMapConfig map, List<String> reasons) throws SQLException {
+        SwitchedSetting setting = map.isPlain() ? SwitchedSetting.PLAIN : SwitchedSetting.ROW_TTL;
+        List<String> columns = Queries.column(connection, COLUMNS, map.schema());
+        if (columns.contains(setting.column())) {
+            return;
+        }
+        String wanted = map.setting() + " has " + setting.text() + " in " + config.file();
+        String members = columns.isEmpty() ? null : running(connection);
+        if (members != null) {
+            reasons.add(wanted + ", but its table cannot be switched while members run without that setting (" + members
+                    + "). Stop all members, and try again. A member that was killed counts for 10 more seconds ("
+                    + setting.page() + ")");
+        }
+        String clients = map.isPlain() ? EarlierSessions.on(connection).addresses() : null;
+        if (clients != null) {
+            reasons.add(wanted + ", but resilient clients of release 0.2.0 or earlier are connected (" + clients
+                    + " in pg_stat_activity), whose evictions would delete rows. Stop or upgrade them, and try again ("
+                    + setting.page() + ")");
+        }
+    }
+
+    private static @Nullable String running(Connection connection) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(RUNNING);
+                ResultSet row = statement.executeQuery()) {
+            return row.next() ? row.getString(1) : null;
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.throughline.mapstore.table.entries;
+
+import static io.throughline.mapstore.table.SqlTerms.MAY_WRITE;
+import static io.throughline.mapstore.table.SqlTerms.NOW;
+
+import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.row.LongKey;
+import io.throughline.mapstore.table.Fingerprint;
+import io.throughline.mapstore.table.RowGuard;
+import io.throughline.mapstore.table.RowWrite;
+import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.Table;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A member's writes to {@code entries}. Each column is one array, so batches of all sizes share a prepared statement. */
+final class EntriesBatches implements Table.Batches {
+
+    private static final String MANY =
+            "SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[][[, ?::bigint[] ]]<[, ?::bigint[] ]>)";
+
+    /** For a single row, arrays cost PostgreSQL more than plain parameters. */
+    private static final String ONE =
+            "SELECT <<?::text, >>?::{key}, ?::smallint, ?::{value}[[, ?::bigint]]<[, ?::bigint]>";
+
+    /** A plain put leaves {@code not_before} and {@code attempts} as they are. */
+    private static final String PUT = """
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns})
+            SELECT <<batch.map, >>batch.key, batch.partition, %s, clock_timestamp()[[, %s]]
+            FROM (%s) AS batch (<<map, >>key, partition, value[[, ttl]]<[, idle]>)
+            WHERE %s{and_knows_ends}
+            ON CONFLICT (<<map, >>key) DO UPDATE
+            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at{new_end}""";
+
+    /**
+     * A row takes an attempt unless the deadline has passed, or the row has taken a later direct write or this same operation. An
+     * attempt does not change {@code not_before}. A new row gets the negated deadline there, which refuses nothing. That is also how
+     * the deadline reaches the update branch, which sees only the table's columns.
+     */
+    private static final String ATTEMPT = """
+            INSERT INTO {table} AS row (<<map, >>key, partition, value, not_before, attempts, written_at{end_columns})
+            SELECT <<batch.map, >>batch.key, batch.partition, %s, -batch.deadline, %s, clock_timestamp()[[, %s]]
+            FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[], ?::bigint[]{and_arrays})
+                AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>deadline, id{and_ids})
+            WHERE batch.deadline BETWEEN %s AND %s + ? AND %s{and_knows_ends}
+            ON CONFLICT (<<map, >>key) DO UPDATE
+            SET partition = excluded.partition, value = excluded.value, written_at = excluded.written_at,
+                attempts = %s{new_end}
+            WHERE row.not_before < -excluded.not_before AND %s""";
+
+    /**
+     * An attempt that overwrites others has the row record their ids too, as many as it remembers. With more than that, all its times are
+     * this commit's, so a fallback sees that it may have been forgotten and does not write again.
+     */
+    private static final String TAKEN_TOGETHER =
+            "(ARRAY[batch.id, %1$s, batch.id2, %1$s, batch.id3, %1$s, batch.id4, %1$s])[1:2 * num_nonnulls(batch.id, batch.id2, batch.id3, batch.id4)]";
+
+    /** A row that has taken one of the overwritten attempts before takes none. Ids are random, so one array serves the whole batch. */
+    private static final String NONE_TAKEN = " AND NOT coalesce(row.attempts && ?::bigint[], false)";
+
+    /** The {@code TimelyDeadlines} of a row that has just taken an attempt. */
+    private static final String TIMELY = ", greatest(row.not_before + 1, row.attempts[2]), row.attempts[2] + ?";
+
+    /** {@link #ATTEMPT} has locked every row, including those that refused, so this query sees what it decided on. */
+    private static final String ATTEMPT_OUTCOME = """
+            SELECT batch.number, CASE
+                WHEN row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1] THEN 'APPLIED'
+                WHEN batch.id = ANY (row.attempts) THEN 'REPEATED'
+                WHEN row.not_before >= batch.deadline OR batch.deadline <= %s THEN 'OVERTAKEN'
+                ELSE 'AHEAD' END%s
+            FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) WITH ORDINALITY AS batch (<<map, >>key, deadline, id, number)
+            LEFT JOIN {table} AS row ON <<row.map = batch.map AND >>row.key = batch.key""";
+
+    private static final String DELETE =
+            "DELETE FROM {table} WHERE {keys} AND not_before <= 0 AND attempts IS NULL AND %s";
+
+    /**
+     * A late attempt must not bring a deleted key back, so a row that has seen attempts stays as a tombstone. This runs after
+     * {@link #DELETE}. In the other order, both would miss a row that takes its first attempt in between.
+     */
+    private static final String TOMBSTONE = """
+            UPDATE {table} SET value = NULL, written_at = clock_timestamp()[[, expires_at = NULL]]
+            WHERE {keys} AND value IS NOT NULL AND (not_before > 0 OR attempts IS NOT NULL) AND %s""";
+
+    /** PostgreSQL checks each condition again on a row for which it has waited, so no other write can come between. */
+    private static final String CONDITIONAL = """
+            WITH batch AS MATERIALIZED (
+                SELECT * FROM unnest(<<?::text[], >>?::{key}[], ?::smallint[], ?::{value}[], [[?::bigint[], ]]<[?::bigint[], ]>?::bigint[])
+                    WITH ORDINALITY AS batch (<<map, >>key, partition, value, [[ttl, ]]<[idle, ]>expected, number)
+                WHERE %1$s{and_knows_ends}),
+            deleted AS (
+                DELETE FROM {table} AS row USING batch
+                WHERE %2$s AND %3$s = batch.expected AND batch.value IS NULL AND row.not_before <= 0 AND row.attempts IS NULL
+                RETURNING batch.number),
+            updated AS (
+                UPDATE {table} AS row SET partition = batch.partition, value = %4$s, written_at = clock_timestamp()
+                    [[, %7$s]]
+                FROM batch
+                WHERE %2$s AND %3$s = batch.expected AND (batch.value IS NOT NULL OR row.not_before > 0 OR row.attempts IS NOT NULL)
+                RETURNING batch.number),
+            inserted AS (
+                INSERT INTO {table} AS row (<<map, >>key, partition, value, written_at{end_columns})
+                SELECT <<batch.map, >>batch.key, batch.partition, %4$s, clock_timestamp()[[, %5$s]]
+                FROM batch WHERE batch.expected = %6$s AND batch.value IS NOT NULL
+                ON CONFLICT (<<map, >>key) DO UPDATE SET partition = excluded.partition, value = excluded.value,
+                    written_at = excluded.written_at{new_end}
+                WHERE NOT ({row.live})
+                RETURNING <<row.map, >>row.key)
+            SELECT number FROM batch WHERE CASE
+                WHEN expected <> %6$s THEN number NOT IN (TABLE deleted UNION ALL TABLE updated)
+                WHEN value IS NOT NULL THEN (<<map, >>key) NOT IN (TABLE inserted)
+                ELSE EXISTS (SELECT FROM {table} AS row WHERE %2$s OFFSET 0) END""";
+
+    private final EntriesLayout layout;
+    private final String putOne;
+    private final String putMany;
+    private final String attempt;
+    private final String attemptOutcome;
+    private final String delete;
+    private final String tombstone;
+
+    /** It is built at its first use, because a member may have thousands of maps that never need it. */
+    private volatile @Nullable String conditional;
+
+    /** So is this, for the batches in which attempts overwrite others. */
+    private volatile @Nullable String combinedAttempt;
+
+    EntriesBatches(EntriesLayout layout) {
+        String value = layout.value().fromParameter("batch.value");
+        String end = layout.endValues("batch.ttl", "batch.idle");
+        this.layout = layout;
+        this.putOne = layout.fill(PUT.formatted(value, end, ONE, MAY_WRITE));
+        this.putMany = layout.fill(PUT.formatted(value, end, MANY, MAY_WRITE));
+        this.attempt = attemptText(layout, RowGuard.takenNow("batch.id"), "", "", RowGuard.NOT_TAKEN);
+        this.attemptOutcome = layout.fill(ATTEMPT_OUTCOME.formatted(NOW, ""));
+        this.delete = layout.fill(DELETE.formatted(MAY_WRITE));
+        this.tombstone = layout.fill(TOMBSTONE.formatted(MAY_WRITE));
+    }
+
+    private static String attemptText(EntriesLayout layout, String taken, String arrays, String ids, String notTaken) {
+        return layout.fill(ATTEMPT.replace("{and_arrays}", arrays)
+                .replace("{and_ids}", ids)
+                .formatted(
+                        layout.value().fromParameter("batch.value"),
+                        taken,
+                        layout.endValues("batch.ttl", "batch.idle"),
+                        NOW,
+                        NOW,
+                        MAY_WRITE,
+                        RowGuard.REMEMBER,
+                        notTaken));
+    }
+
+    @Override
+    public Sql put(List<RowWrite> rows) {
+        if (rows.size() > 1 || rows.get(0).address().key() instanceof LongKey) {
+            return withRows(Sql.of(putMany), rows);
+        }
+        RowWrite row = rows.get(0);
+        Sql sql = layout.withKey(Sql.of(putOne), row.address().key())
+                .with(partition(row))
+                .with(layout.value(), column(row));
+        if (layout.rowsExpire()) {
+            sql.with(row.expiry().ttlMillis());
+        }
+        return layout.plain() ? sql.with(row.expiry().maxIdleMillis()) : sql;
+    }
+
+    @Override
+    public Sql delete(List<RowWrite> rows) {
+        return layout.withKeysOf(Sql.of(delete), rows).then(layout.withKeysOf(Sql.of(tombstone), rows));
+    }
+
+    @Override
+    public Sql attempt(List<RowWrite> rows, Duration maxClockSkew) {
+        List<Attempt> attempts =
+                rows.stream().map(row -> Objects.requireNonNull(row.attempt())).toList();
+        Long[] deadlines = attempts.stream().map(Attempt::deadline).toArray(Long[]::new);
+        Long[] ids = attempts.stream().map(Attempt::id).toArray(Long[]::new);
+        boolean combined = rows.stream().anyMatch(row -> !row.overwritten().isEmpty());
+        Sql write = withRows(Sql.of(combined ? combinedAttempt() : attempt), rows)
+                .withArray("int8", deadlines)
+                .withArray("int8", ids);
+        Sql outcome;
+        if (combined) {
+            for (int place = 0; place < RowGuard.OPERATIONS - 1; place++) {
+                write.withArray("int8", overwrittenIdsAt(place, rows));
+            }
+            write.with(maxClockSkew.toMillis()).withArray("int8", overwrittenIds(rows));
+            outcome =
+                    Sql.of(layout.fill(ATTEMPT_OUTCOME.formatted(NOW, TIMELY))).with(maxClockSkew.toMillis());
+        } else {
+            write.with(maxClockSkew.toMillis());
+            outcome = Sql.of(attemptOutcome);
+        }
+        return write.then(
+                layout.withKeysOf(outcome, rows).withArray("int8", deadlines).withArray("int8", ids));
+    }
+
+    private String combinedAttempt() {
+        String text = combinedAttempt;
+        if (text == null) {
+            text = attemptText(
+                    layout,
+                    TAKEN_TOGETHER.formatted(NOW),
+                    ", ?::bigint[], ?::bigint[], ?::bigint[]",
+                    ", id2, id3, id4",
+                    RowGuard.NOT_TAKEN + NONE_TAKEN);
+            combinedAttempt = text;
+        }
+        return text;
+    }
+
+    private static Long[] overwrittenIds(List<RowWrite> rows) {
+        return rows.stream()
+                .flatMap(row -> row.overwritten().stream())
+                .map(Attempt::id)
+                .toArray(Long[]::new);
+    }
+
+    private static @Nullable Long[] overwrittenIdsAt(int place, List<RowWrite> rows) {
+        @Nullable Long[] ids = new Long[rows.size()];
+        for (int index = 0; index < ids.length; index++) {
+            List<Attempt> overwritten = rows.get(index).overwritten();
+            ids[index] = place < overwritten.size() ? overwritten.get(place).id() : null;
+        }
+        return ids;
+    }
+
+    @Override
+    public Sql conditional(List<RowWrite> rows) {
+        String text = conditional;
+        if (text == null) {
+            text = layout.fill(CONDITIONAL.formatted(
+                    MAY_WRITE,
+                    "<<row.map = batch.map AND >>row.key = batch.key AND {row.live}",
+                    Fingerprint.inSql(layout.value().asBytes("row.value")),
+                    layout.value().fromParameter("batch.value"),
+                    layout.endValues("batch.ttl", "batch.idle"),
+                    Fingerprint.ABSENT,
+                    layout.setOrKeepEnd("batch.ttl", "batch.idle")));
+            conditional = text;
+        }
+        return withRows(Sql.of(text), rows)
+                .withArray("int8", rows.stream().map(RowWrite::expected).toArray(Long[]::new));
+    }
+
+    private Sql withRows(Sql sql, List<RowWrite> rows) {
+        layout.withKeysOf(sql, rows)
+                .withArray("int2", rows.stream().map(EntriesBatches::partition).toArray(Short[]::new))
+                .withArray(
+                        layout.value(),
+                        rows.stream()
+                                .<@Nullable Object>map(EntriesBatches::column)
+                                .toList());
+        return layout.longKeys().reserve(rows, MAY_WRITE).then(layout.withTimesOf(sql, rows));
+    }
+
+    private static short partition(RowWrite row) {
+        return (short) row.address().partition();
+    }
+
+    private static @Nullable Object column(RowWrite row) {
+        return row.value() == null ? null : row.value().column();
+    }
+}

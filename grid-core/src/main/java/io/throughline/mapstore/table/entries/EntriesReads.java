@@ -1,0 +1,82 @@
+package io.throughline.mapstore.table.entries;
+
+import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.table.Sql;
+import io.throughline.mapstore.table.SqlTerms;
+import io.throughline.mapstore.table.Table;
+import java.util.List;
+
+/** Queries for some keys of {@code entries}. */
+final class EntriesReads implements Table.Reads {
+
+    private static final String FROM = " FROM {table} AS entry WHERE {keys} AND {live}";
+
+    /**
+     * A plan that was made for a small table stays in use while the table grows. For a small table PostgreSQL would plan a join that reads
+     * the whole index. {@code OFFSET 0} keeps it from doing so, and each key gets its own search.
+     */
+    private static final String FROM_SHARED = " FROM unnest(?::text[], ?::{key}[]) AS wanted (wanted_map, wanted_key),"
+            + " LATERAL (SELECT xmin, key, value{end_columns} FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
+            + " WHERE {live}";
+
+    private static final String OLDER = " AND age(entry.xmin) > age(?::xid)";
+
+    /** A standby's clock may be behind the primary's, so the primary decides on a row that is about to expire. */
+    private static final String NOT_ENDING =
+            "[[ AND (expires_at IS NULL OR expires_at > now() + interval '1 minute')]]";
+
+    /** {@code least} ignores the null of a permanent row. Subtracting the timestamps themselves would fail for {@code infinity}. */
+    private static final String TTL =
+            "[[, ceil(least(date_part('epoch', expires_at) - date_part('epoch', now()), 2147483647) * 1000)::bigint AS ttl]]";
+
+    /** An end that SQL has set stands in place of the map's time to live. */
+    private static final String LIFETIME =
+            "<[, coalesce(ttl_ms, -(expires_at IS NULL)::int) AS ttl_ms, coalesce(max_idle_ms, -1) AS max_idle_ms,"
+                    + " (date_part('epoch', now() - ttl_start) * 1000)::bigint AS age]>";
+
+    private final EntriesLayout layout;
+    private final String onStandby;
+    private final String values;
+    private final String valuesEvenIfExpired;
+    private final String withSizes;
+
+    EntriesReads(EntriesLayout layout) {
+        String from = layout.map() == null ? FROM : FROM_SHARED;
+        this.layout = layout;
+        this.onStandby = layout.fill(NOT_ENDING + OLDER);
+        String query = "SELECT key, " + layout.value().asWritten("value") + from;
+        this.values = layout.fill(query);
+        this.valuesEvenIfExpired = layout.fill(query.replace("{live}", "value IS NOT NULL"));
+        this.withSizes = layout.fill(
+                "SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + LIFETIME + from);
+    }
+
+    @Override
+    public Sql values(List<Key> keys) {
+        return query(values, keys);
+    }
+
+    @Override
+    public Sql valuesEvenIfExpired(List<Key> keys) {
+        return query(valuesEvenIfExpired, keys);
+    }
+
+    @Override
+    public Sql valuesOnStandby(List<Key> keys, String oldest) {
+        return query(values + onStandby + " AND " + SqlTerms.FRESH, keys).with(oldest);
+    }
+
+    @Override
+    public Sql withSizes(List<Key> keys) {
+        return query(withSizes, keys);
+    }
+
+    @Override
+    public Sql withSizesOnStandby(List<Key> keys, String oldest) {
+        return query(withSizes + onStandby, keys).with(oldest);
+    }
+
+    private Sql query(String text, List<Key> keys) {
+        return layout.withKeys(Sql.of(text), keys);
+    }
+}

@@ -1,0 +1,75 @@
+package io.throughline.mapstore.table.user;
+
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.Kind;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.table.TargetColumns;
+import java.util.stream.Collectors;
+
+/**
+ * The pieces of SQL that all statements on a user's table share. They call the table {@code target}.
+ *
+ * <p>Rows travel as JSON in both directions, and PostgreSQL converts them by the types that the columns have at that moment. So a value
+ * is read and checked exactly as a literal in SQL would be, also after a column has been given another type.
+ */
+record UserLayout(TableShape shape, KeyType keyType) {
+
+    String table() {
+        return shape.name() + " AS target";
+    }
+
+    String key() {
+        return TargetColumns.column(shape.key());
+    }
+
+    /** Returns the SQL type in which keys are sent and read. It differs from the column's for a domain, varchar and smallint. */
+    String keyParameter() {
+        return keyType.column().parameterType();
+    }
+
+    String readKey() {
+        return key() + "::" + keyParameter();
+    }
+
+    /** Returns the condition for a list of keys, which is its one parameter. */
+    String hasKeys() {
+        return key() + " = ANY (?::" + keyParameter() + "[])";
+    }
+
+    /** Returns the FROM and WHERE clauses for all entries. A column with a unique index may hold nulls. */
+    String entries() {
+        return " FROM " + table() + " WHERE " + key() + " IS NOT NULL";
+    }
+
+    /** Returns the row as the text of a JSON document. */
+    String document() {
+        return TargetColumns.inUtc(
+                shape.columns(),
+                shape.columns().stream()
+                        .map(column -> readable(column) + " AS " + TableShape.quoted(column.field()))
+                        .collect(Collectors.joining(
+                                ", ", "(SELECT row_to_json(fields.*)::text FROM (SELECT ", ") AS fields)")));
+    }
+
+    /** An extension may give its type a JSON form that PostgreSQL cannot read back. */
+    private static String readable(Column column) {
+        if (column.kind() != Kind.OTHER) {
+            return TargetColumns.column(column);
+        }
+        return TargetColumns.column(column) + (column.array() ? "::text[]" : "::text");
+    }
+
+    /**
+     * Returns a row of the table's type with the fields of a JSON text. With a plain null in place of the row of nulls, PostgreSQL would
+     * check the domains of the columns that the text lacks ({@code populate_record} in jsonfuncs.c).
+     */
+    String fieldsOf(String json) {
+        return "json_populate_record(ROW((NULL::%1$s).*)::%1$s, %2$s::json)".formatted(shape.name(), json);
+    }
+
+    /** Returns the condition that the row already has what a JSON text would write. */
+    static String holds(String json) {
+        return "row_to_json(json_populate_record(target.*, " + json + "::json))::text = row_to_json(target.*)::text";
+    }
+}

@@ -1,0 +1,105 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.BiTuple;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
+import com.hazelcast.map.impl.operation.steps.GetOpSteps;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
+import com.hazelcast.map.impl.operation.steps.MultipleEntryOpSteps;
+import com.hazelcast.map.impl.operation.steps.PutOpSteps;
+import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.ReadRow;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows that one operation has just loaded in order to decide on them. Its steps see these values, whatever memory held before. */
+final class FreshRows implements RoutedStep.Route {
+
+    private static final Set<IMapOpStep> SINGLE_LOADS =
+            Set.of(GetOpSteps.LOAD, PutOpSteps.LOAD, EntryOpSteps.LOAD, RemoveIfSameOpSteps.LOAD);
+
+    private final State state;
+    private final StoreArguments arguments;
+    private Map<Object, ReadRow> rows = Map.of();
+
+    FreshRows(State state) {
+        this.state = state;
+        this.arguments = StoreArguments.of(state.getRecordStore().getMapContainer());
+    }
+
+    /** Returns a step that loads rows and drops the entries that differ from them, before the given step. */
+    IMapOpStep load(Collection<Data> keys, IMapOpStep next) {
+        return RoutedStep.waiting(
+                same -> {
+                    keys.forEach(key -> InputCheck.checkKey(key, state.getOperation()));
+                    rows = arguments
+                            .store()
+                            .read(keys.stream().map(arguments::key).toList());
+                },
+                () -> RoutedStep.step(same -> keys.forEach(this::dropIfOutdated), next));
+    }
+
+    /** @param key as the store takes it */
+    long fingerprint(Object key) {
+        return Objects.requireNonNull(rows.get(key)).fingerprint();
+    }
+
+    boolean has(Data key) {
+        return loaded(key) != null;
+    }
+
+    private @Nullable BiTuple<Object, Long> loaded(Data key) {
+        Object value = Objects.requireNonNull(rows.get(arguments.key(key))).loaded();
+        return value == null
+                ? null
+                : GridRecordStore.of(state)
+                        .getOldValueWithTtlTupleOrNull(Serialization.forHazelcast(value), state.getNow());
+    }
+
+    private void dropIfOutdated(Data key) {
+        GridRecordStore store = GridRecordStore.of(state);
+        Record<?> record = store.getRecord(key);
+        BiTuple<Object, Long> row = loaded(key);
+        MapServiceContext service = arguments.service();
+        if (!Objects.equals(
+                record == null ? null : service.toData(record.getValue()),
+                row == null ? null : service.toData(row.element1))) {
+            // Without the event, a query cache would keep the entry for ever.
+            store.evictExpiredEntryAndPublishExpiryEvent(key, ExpiryReason.NOT_EXPIRED, false);
+            store.invalidateNearCaches(key);
+        }
+    }
+
+    @Override
+    public IMapOpStep inPlaceOf(IMapOpStep step) {
+        if (SINGLE_LOADS.contains(step)) {
+            return RoutedStep.instead(step, same -> {
+                BiTuple<Object, Long> row = loaded(state.getKey());
+                state.setLoadedOldValueWithTtl(row);
+                state.setOldValue(row == null ? null : row.element1);
+                if (row == null && step == RemoveIfSameOpSteps.LOAD) {
+                    state.setResult(false);
+                }
+            });
+        }
+        return step == MultipleEntryOpSteps.LOAD_ALL
+                ? RoutedStep.instead(
+                        step,
+                        same -> state.setLoadedKeyAndOldValueWithTtlPairs(state.getKeysToLoad().stream()
+                                .filter(this::has)
+                                .flatMap(key -> Stream.of(key, loaded(key)))
+                                .toList()))
+                : step;
+    }
+}

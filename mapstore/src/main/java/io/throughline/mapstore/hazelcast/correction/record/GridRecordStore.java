@@ -1,0 +1,684 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.config.InMemoryFormat;
+import com.hazelcast.core.EntryEventType;
+import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.BiTuple;
+import com.hazelcast.map.impl.MapEntries;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.MapStoreWrapper;
+import com.hazelcast.map.impl.operation.EvictOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
+import com.hazelcast.map.impl.record.Record;
+import com.hazelcast.map.impl.record.RecordFactory;
+import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import com.hazelcast.map.impl.recordstore.JsonMetadataStore;
+import com.hazelcast.map.impl.recordstore.Storage;
+import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
+import com.hazelcast.spi.impl.operationservice.OperationService;
+import com.hazelcast.wan.impl.CallerProvenance;
+import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a member holds of one map in one partition, as owner or as backup. Every way into memory and out of it leads through here,
+ * whoever has sent the operation: a client, another member, an older one, an entry processor.
+ *
+ * <p>Hazelcast's own (5.7.0) takes a time to live of 0 for one without end, so that what SQL changes is never seen; and a delete that
+ * has waited for its shard ends in a NullPointerException where the entry has expired meanwhile.
+ *
+ * <p>A feature that changes how long entries live extends this class. Other features add themselves before the record store is used.
+ *
+ * <p>As thread-safe as Hazelcast's.
+ */
+@SuppressWarnings("rawtypes") // as Hazelcast's
+public class GridRecordStore extends DefaultRecordStore {
+
+    /** A map store that chooses its record stores. */
+    public interface Source {
+        GridRecordStore newRecordStore(MapPartition place);
+    }
+
+    /** Is told of each read of an entry that is in memory, on the partition thread. */
+    @FunctionalInterface
+    public interface ReadListener {
+        void read(GridRecordStore store, Data key, Record<?> record, long now);
+    }
+
+    /** May give an operation whose turn has come a quicker way to the same result. It must not throw. */
+    @FunctionalInterface
+    public interface Shortcut {
+
+        /** @param route the corrections that any of Hazelcast's steps must still follow */
+        Step<?> firstStep(State state, Step<?> ordinary, Route route);
+    }
+
+    /** Hazelcast keeps whole seconds in an int, of which the largest stands for no end ({@code ExpirationTimeSetter}). */
+    private static final long NO_END = TimeUnit.SECONDS.toMillis(Integer.MAX_VALUE);
+
+    /** An entry that has less time left may expire between two looks at it. */
+    private static final long SURELY_THERE_MILLIS = 200;
+
+    private final AtomicInteger loading = new AtomicInteger();
+    private Supplier<Set<MapOperation>> newOperations = LinkedHashSet::new;
+    private @Nullable OperationQueue queue;
+    private List<ReadListener> readListeners = List.of();
+    private @Nullable WholeMaps wholeMaps;
+    private Shortcut shortcut = (state, ordinary, route) -> ordinary;
+    private Runnable onNestedCall = () -> {};
+    private Runnable onOwnExpiry = () -> {};
+    private Consumer<@Nullable List<Data>> onChangedRows = keys -> {};
+    private Supplier<@Nullable RuntimeException> outage = () -> null;
+    private Map<Data, Object> asIfInMemory = Map.of();
+
+    /** While the rows of a bulk load enter memory, their time to live begins no later than this. */
+    private long latestBeginning = Long.MAX_VALUE;
+
+    /** When the last of the entries ends that were given a longer time to live than the map's. */
+    private long latestOwnEnd;
+
+    public GridRecordStore(MapPartition place) {
+        super(
+                place.map(),
+                place.partition(),
+                place.keys(),
+                place.map().getMapServiceContext().getNodeEngine().getLogger(GridRecordStore.class));
+    }
+
+    /** Returns the record store that the map's store chooses, or null if that store is not ours. */
+    public static @Nullable GridRecordStore create(MapPartition place) {
+        MapStoreWrapper wrapper = place.map().getMapStoreContext().getMapStoreWrapper();
+        if (wrapper == null || !(wrapper.getImpl() instanceof Source store)) {
+            return null;
+        }
+        GridRecordStore records = store.newRecordStore(place);
+        SerializedDataStore.putInto(records);
+        return records;
+    }
+
+    /** If the map has no queue in this partition yet, its operations will wait in such a set, which keeps the order of arrival. */
+    public void queueIn(Supplier<Set<MapOperation>> emptySet) {
+        newOperations = emptySet;
+    }
+
+    /** Returns the set from {@link #queueIn}, which an earlier record store may have been given. */
+    public Set<MapOperation> waitingOperations() {
+        return queue().operations();
+    }
+
+    /** Returns a number that changes whenever an operation enters the queue, a nested call passes it, or the member gains the partition. */
+    public int changeStamp() {
+        return queue().changeStamp();
+    }
+
+    public void advanceChangeStamp() {
+        queue().advanceChangeStamp();
+    }
+
+    /** A call from an entry processor runs without entering the queue, even if the processor belongs to another map. */
+    @Override
+    public void afterOperation() {
+        if (StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
+            advanceChangeStamp();
+        }
+        super.afterOperation();
+    }
+
+    OperationQueue newQueue(AtomicInteger gains) {
+        return new OperationQueue(newOperations.get(), new TransactionLocks(this), gains);
+    }
+
+    void use(OperationQueue shared) {
+        queue = shared;
+        shared.locks().moveTo(this);
+    }
+
+    private OperationQueue queue() {
+        return Objects.requireNonNull(queue, "OperationQueues attaches a record store before it is used");
+    }
+
+    /** Refuses the calls of applications for as long as the supplier gives an error. Backups and migrations go on. */
+    public void refuseWhile(Supplier<@Nullable RuntimeException> error) {
+        outage = error;
+    }
+
+    @Nullable
+    RuntimeException outage() {
+        return outage.get();
+    }
+
+    /** Throws if the map is out of service. {@link ServiceCheck} does that for the operations that wait in the queue. */
+    public void checkInService() {
+        RuntimeException refusal = outage();
+        if (refusal != null) {
+            throw refusal;
+        }
+    }
+
+    /** A read-only entry processor comes here without waiting in the queue. */
+    @Override
+    public @Nullable Object get(Data key, boolean backup, Address caller, boolean touch) {
+        if (!backup) {
+            checkInService();
+        }
+        return super.get(key, backup, caller, touch);
+    }
+
+    /** A query of memory comes here. */
+    @Override
+    public void forEachAfterLoad(BiConsumer<Data, Record> consumer, boolean backup) {
+        checkInService();
+        super.forEachAfterLoad(consumer, backup);
+    }
+
+    public void setShortcut(Shortcut quicker) {
+        shortcut = quicker;
+    }
+
+    /** Sets who is told, and may throw, when the running step calls this map and partition. The step must reset it before it ends. */
+    public void onNestedCall(Runnable listener) {
+        onNestedCall = listener;
+    }
+
+    Shortcut shortcut() {
+        return shortcut;
+    }
+
+    public void addReadListener(ReadListener listener) {
+        readListeners =
+                Stream.concat(readListeners.stream(), Stream.of(listener)).toList();
+    }
+
+    /** Sets who is told when a call gives an entry a time to live or a max-idle time. */
+    public void onOwnExpiry(Runnable listener) {
+        onOwnExpiry = listener;
+    }
+
+    /** Sets who is told of {@link #rowsChanged}. */
+    public void onChangedRows(Consumer<@Nullable List<Data>> listener) {
+        onChangedRows = listener;
+    }
+
+    /**
+     * Reports that rows may have changed without an event, whether or not memory has copies of them.
+     *
+     * @param keys null for all rows of the partition
+     */
+    public void rowsChanged(@Nullable List<Data> keys) {
+        onChangedRows.accept(keys);
+    }
+
+    /** Tells whether the running operation only brings rows into memory, for {@code loadAll} or {@code initial-load}. */
+    protected final boolean isLoadingAhead() {
+        return !isLoaded() && !queue().isEmpty() && queue().iterator().next() instanceof GivenKeys.Load;
+    }
+
+    private void noteExpiry(long ttl, long maxIdle, boolean backup) {
+        if (!backup && ((ttl > 0 && ttl < NO_END) || (maxIdle > 0 && maxIdle < NO_END))) {
+            onOwnExpiry.run();
+        }
+    }
+
+    /** Sets who loads the whole map. Hazelcast asks that of the owner of the partition of the map's name. */
+    public void setWholeMaps(WholeMaps loads) {
+        wholeMaps = loads;
+    }
+
+    /**
+     * Returns the route of an operation whose turn has come, or null for Hazelcast's own steps.
+     *
+     * @param usual the route that {@link Corrections} has chosen
+     */
+    protected @Nullable Route route(@Nullable Route usual, State state) {
+        return usual;
+    }
+
+    /** Returns what the map's store is given for a value that is written with this time to live. */
+    protected Object forStore(Object value, long ttl) {
+        return value;
+    }
+
+    /** Called with the end of a row that has just been read. By default, rows have no end. */
+    public void rowEndsAt(Data key, long end) {}
+
+    /** When memory is short, the entries with the lowest rank leave first. By default, those are the next to expire. */
+    public long evictionRank(Data key) {
+        return expirySystem.getExpiryMetadata(key).getExpirationTime();
+    }
+
+    /** Returns the record store of an operation's current step. It is a new one after the map has been destroyed. */
+    static GridRecordStore of(State state) {
+        return (GridRecordStore) state.getRecordStore();
+    }
+
+    @Override
+    public Storage createStorage(RecordFactory records, InMemoryFormat format) {
+        return new GridStorage(format, getExpirySystem(), serializationService);
+    }
+
+    @Override
+    public Set<MapOperation> getOffloadedOperations() {
+        return queue();
+    }
+
+    /** Hazelcast's counter goes wrong when an operation arrives in one record store and ends in the next. */
+    @Override
+    public long getMapStoreOffloadedOperationsCount() {
+        return queue().size();
+    }
+
+    /** Hazelcast calls this before each step, just before it checks that the member owns the partition. */
+    @Override
+    public int beforeOperation() {
+        if (StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()) {
+            queue().checkOwnedSinceArrival();
+            onNestedCall.run();
+        }
+        return super.beforeOperation();
+    }
+
+    /** The rows outlive their map, so the locks of transactions do too. Otherwise a commit could overwrite a write that it has not seen. */
+    @Override
+    public void destroy() {
+        transactionLocks().releaseOtherLocks();
+        if (getLockedEntryCount() == 0) {
+            super.destroy();
+            return;
+        }
+        reset();
+        mapServiceContext.getEventJournal().destroy(mapContainer.getObjectNamespace(), partitionId);
+        // A later destroy that finds no record store would clear the locks.
+        mapServiceContext.removeMapContainer(mapContainer);
+        mapServiceContext.getRecordStore(partitionId, name);
+    }
+
+    TransactionLocks transactionLocks() {
+        return queue().locks();
+    }
+
+    public boolean hasInterceptors() {
+        return !mapContainer.getInterceptorRegistry().getInterceptors().isEmpty();
+    }
+
+    @Override
+    public JsonMetadataStore getOrCreateMetadataStore() {
+        JsonMetadataStore kept = super.getOrCreateMetadataStore();
+        return kept == JsonMetadataStore.NULL ? LargeIntegers.metadataOnDemand(this) : kept;
+    }
+
+    boolean isInPartition(Data key) {
+        return mapServiceContext.getNodeEngine().getPartitionService().getPartitionId(key) == partitionId;
+    }
+
+    /** Runs a step that looks keys up in memory, and lets it find the given values for those that are not there. */
+    void runAsIfInMemory(Map<Data, Object> values, Runnable step) {
+        asIfInMemory = values;
+        try {
+            step.run();
+        } finally {
+            asIfInMemory = Map.of();
+        }
+    }
+
+    @Override
+    public @Nullable Record getRecord(Data key) {
+        Record record = super.getRecord(key);
+        Object value = record == null ? asIfInMemory.get(key) : null;
+        return value == null ? record : recordFactory.newRecord(key, value);
+    }
+
+    /**
+     * A read-only entry processor skips the queue if this is true. It must not pass a write of its key, nor find the entry expired a
+     * moment later, as it would then load on the partition thread.
+     */
+    @Override
+    public boolean existInMemory(Data key) {
+        return super.existInMemory(key)
+                && !isExpired(key, getNow() + SURELY_THERE_MILLIS, false)
+                && QueuedWrites.noneFor(this, key);
+    }
+
+    /** The first step of a getAll, which leaves the keys that it has to load in the set. */
+    @Override
+    public MapEntries getInMemoryEntries(Set<Data> keys, long now) {
+        MapEntries found = super.getInMemoryEntries(keys, now);
+        if (!keys.isEmpty() && !queue().isEmpty()) {
+            MapOperation getAll = queue().iterator().next();
+            keys.forEach(key -> InputCheck.checkKey(key, getAll));
+        }
+        return found;
+    }
+
+    /**
+     * Hazelcast passes these rows through {@code interceptPut}, although they are its results. It also counts their time to live from
+     * after the load, so a late answer would outlast the member's lease (docs/internals/writers.md). It does neither for a single load.
+     */
+    @Override
+    public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
+        if (hasInterceptors()) {
+            return putEachLoaded(keysAndLoaded, caller);
+        }
+        latestBeginning = beforeLoad();
+        try {
+            return super.putAndGetLoadedEntries(keysAndLoaded, caller);
+        } finally {
+            latestBeginning = Long.MAX_VALUE;
+        }
+    }
+
+    void turnBegins(long now) {
+        queue().turnBegins(now);
+    }
+
+    private long beforeLoad() {
+        return queue().isEmpty() ? getNow() : queue().turnBegan();
+    }
+
+    /** Treats each of the rows like the result of a single load. */
+    @SuppressWarnings("unchecked") // The list holds each key, followed by its value and time to live.
+    protected final Map<Data, Object> putEachLoaded(List keysAndLoaded, Address caller) {
+        Map<Data, Object> entries = new HashMap<>();
+        for (int index = 0; index < keysAndLoaded.size(); index += 2) {
+            Data key = (Data) keysAndLoaded.get(index);
+            BiTuple<Object, Long> loaded = (BiTuple<Object, Long>) keysAndLoaded.get(index + 1);
+            entries.put(key, loaded.element1);
+            if (!shouldEvict() && getRecordOrNull(key, false) == null) {
+                onLoadRecord(key, loaded, false, caller, beforeLoad());
+            }
+        }
+        return entries;
+    }
+
+    /** A backup never loads: it would hold up its partition thread, and read a row that may be newer than the owner's change. */
+    @Override
+    public @Nullable Record loadRecordOrNull(Data key, boolean backup, Address caller, long now) {
+        return backup ? null : super.loadRecordOrNull(key, false, caller, now);
+    }
+
+    /**
+     * Only an owner of an earlier release has its backups run a processor ({@link Backups}). The result may differ from the owner's, so
+     * the backup drops the entry.
+     */
+    @Override
+    public @Nullable Record putBackupForEntryProcessor(
+            Data key,
+            Object value,
+            boolean changeExpiry,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            CallerProvenance provenance) {
+        removeByKey(key, true);
+        return null;
+    }
+
+    /** Only an owner of an earlier release sends this. The backup's value may be older than the owner's, so it drops the entry. */
+    @Override
+    public boolean setTtlBackup(Data key, long ttl) {
+        removeByKey(key, true);
+        return false;
+    }
+
+    /**
+     * A backup drops all entries without calling the store. Hazelcast's would keep the locked ones, but a key may have been locked after
+     * the owner chose it for deletion.
+     */
+    @Override
+    public int clear(boolean backup) {
+        if (!backup) {
+            return super.clear(false);
+        }
+        List<Data> keys = new ArrayList<>();
+        forEach((key, record) -> keys.add(key), true, true);
+        keys.forEach(key -> removeByKey(key, true));
+        return keys.size();
+    }
+
+    /** The last step of a clear. Hazelcast's would take the size of an entry that has expired meanwhile off the map's cost twice. */
+    @Override
+    public int removeBulk(List<Data> keys, List<Record> records, boolean backup) {
+        keys.forEach(key -> removeByKey(key, backup));
+        if (!backup) {
+            // Hazelcast empties Near Caches only once, when other partitions may not be cleared yet.
+            keys.forEach(this::invalidateNearCaches);
+        }
+        return keys.size();
+    }
+
+    /** Nothing. Hazelcast's has whoever uses the partition first wait until all keys are known. */
+    @Override
+    public void startLoading() {}
+
+    /** Nothing: an older member asks for it. */
+    @Override
+    public void maybeDoInitialLoad() {}
+
+    /** Nothing: there is no first load of which the end would have to be noted. */
+    @Override
+    public void updateLoadStatus(boolean lastBatch, Throwable exception) {}
+
+    /** {@code IMap.loadAll(boolean)} comes here, on the owner of the partition of the map's name. */
+    @Override
+    public void loadAll(boolean replaceExistingValues) {
+        checkInService();
+        Objects.requireNonNull(wholeMaps).load(name, replaceExistingValues);
+    }
+
+    /** Asked by who waits for {@link #loadAll}. */
+    @Override
+    public boolean isKeyLoadFinished() {
+        return Objects.requireNonNull(wholeMaps).isLoaded(name);
+    }
+
+    /** {@code IMap.loadAll(Set, boolean)} comes here, on the owner of the keys. */
+    @Override
+    public void loadAllFromStore(List<Data> keys, boolean replaceExistingValues) {
+        checkInService();
+        List<Data> absent = new ArrayList<>();
+        for (Data key : keys) {
+            boolean there = getRecordOrNull(key, false) != null;
+            if (there && replaceExistingValues && !isLocked(key)) {
+                forget(key);
+            }
+            if (!there || replaceExistingValues) {
+                absent.add(key);
+            }
+        }
+        loading.incrementAndGet();
+        new GivenKeys(operations(), name, partitionId, loading::decrementAndGet).load(absent);
+    }
+
+    /** On backups, too. */
+    private void forget(Data key) {
+        Future<?> unused = operations()
+                .invokeOnPartitionAsync(MapService.SERVICE_NAME, new EvictOperation(name, key, false), partitionId);
+    }
+
+    private OperationService operations() {
+        return mapServiceContext.getNodeEngine().getOperationService();
+    }
+
+    /** Asked by who waits for {@link #loadAllFromStore}. */
+    @Override
+    public boolean isLoaded() {
+        return loading.get() == 0;
+    }
+
+    /** Every read of what is in memory comes here. */
+    @Override
+    public void accessRecord(Data key, Record record, long now) {
+        super.accessRecord(key, record, now);
+        for (ReadListener listener : readListeners) {
+            listener.read(this, key, record, now);
+        }
+    }
+
+    private static boolean isEndless(long ttl) {
+        return ttl == 0 || ttl >= NO_END;
+    }
+
+    /** {@code UNSET} has Hazelcast take the map's own. */
+    private static long orUnset(long time, long ttl) {
+        return isEndless(ttl) ? Record.UNSET : time;
+    }
+
+    @Override
+    public Record putMemory(
+            Record record,
+            Data key,
+            @Nullable Object oldValue,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            long now,
+            EntryEventType type,
+            boolean backup) {
+        noteExpiry(ttl, maxIdle, backup);
+        long begins = Math.min(now, latestBeginning);
+        Record put = super.putMemory(
+                record, key, oldValue, orUnset(ttl, ttl), maxIdle, orUnset(expiryTime, ttl), begins, type, backup);
+        noteEnd(key, ttl);
+        return put;
+    }
+
+    @Override
+    public Object updateMemory(
+            Record record,
+            Data key,
+            @Nullable Object oldValue,
+            Object newValue,
+            boolean changeExpiry,
+            long ttl,
+            long maxIdle,
+            long expiryTime,
+            long now,
+            boolean backup) {
+        noteExpiry(ttl, maxIdle, backup);
+        Object updated = super.updateMemory(
+                record,
+                key,
+                oldValue,
+                newValue,
+                changeExpiry,
+                orUnset(ttl, ttl),
+                maxIdle,
+                orUnset(expiryTime, ttl),
+                now,
+                backup);
+        noteEnd(key, ttl);
+        return updated;
+    }
+
+    /** Of a partition that comes from another member, which may be an older one. */
+    @Override
+    public Record putOrUpdateReplicatedRecord(
+            Data key, Record replicated, ExpiryMetadata expiry, boolean indexesMustBePopulated, long now) {
+        Record record = super.putOrUpdateReplicatedRecord(key, replicated, expiry, indexesMustBePopulated, now);
+        if (isEndless(expiry.getTtl())) {
+            getExpirySystem().add(key, now, now);
+        }
+        noteEnd(key, expiry.getTtl());
+        return record;
+    }
+
+    private void noteEnd(Data key, long ttl) {
+        if (ttl > ttlOfMap()) {
+            latestOwnEnd =
+                    Math.max(latestOwnEnd, expirySystem.getExpiryMetadata(key).getExpirationTime());
+        }
+    }
+
+    private long ttlOfMap() {
+        return TimeUnit.SECONDS.toMillis(mapContainer.getMapConfig().getTimeToLiveSeconds());
+    }
+
+    /**
+     * Evicts a key without an operation if there is nothing to drop, and otherwise returns false. The member must own the partition and
+     * be able to serve it.
+     *
+     * <p>The queue must be empty and the key unlocked, because a load, a store or the lock's holder may have met the row before its change.
+     * A load outside the queue sees the new stamp. The backups are not told: a copy that only they have ends within the map's time to live,
+     * as the writer's overlay does. That does not hold for an entry with a longer one, so its partition's evictions all take an operation.
+     */
+    public boolean evictIfAbsent(Data key) {
+        if (!queue().isEmpty() || storage.containsKey(key) || isLocked(key) || latestOwnEnd > getNow() + ttlOfMap()) {
+            return false;
+        }
+        advanceChangeStamp();
+        absentKeyEvicted(key);
+        return true;
+    }
+
+    /** Tells those who may remember that the key is absent, as an operation would. */
+    protected void absentKeyEvicted(Data key) {
+        invalidateNearCaches(key);
+    }
+
+    /**
+     * A key is evicted because its row has changed. Hazelcast tells Near Caches only if the entry was in memory, but they also remember
+     * that a key is absent.
+     */
+    @Override
+    public @Nullable Object evict(Data key, boolean backup) {
+        Record record = hasInterceptors() ? storage.get(key) : null;
+        if (record != null) {
+            // The row stays. Hazelcast would call interceptRemove, whose veto would fail the get that finds the entry
+            // expired.
+            removeOrEvictEntry(key, record, true, backup);
+            return record.getValue();
+        }
+        Object value = super.evict(key, backup);
+        if (value == null && !backup) {
+            invalidateNearCaches(key);
+        }
+        return value;
+    }
+
+    /** Tells listeners that Throughline has dropped a copy, because its row has changed. */
+    public void announceDropped(Data key, Object value) {
+        mapEventPublisher.publishEvent(thisAddress, name, EntryEventType.EVICTED, key, value, null);
+    }
+
+    /** @param key null for all keys of the map, because Hazelcast has no invalidation for one partition */
+    public void invalidateNearCaches(@Nullable Data key) {
+        if (mapContainer.hasInvalidationListener()) {
+            Invalidator invalidator = mapServiceContext.getMapNearCacheManager().getInvalidator();
+            UUID source = mapServiceContext.getNodeEngine().getLocalMember().getUuid();
+            if (key == null) {
+                invalidator.invalidateAllKeys(name, source);
+            } else {
+                invalidator.invalidateKey(key, name, source);
+            }
+        }
+    }
+
+    /** What ends a delete, once the row is gone. */
+    @Override
+    public void removeByKey(Data key, boolean backup) {
+        if (getRecord(key) != null) {
+            super.removeByKey(key, backup);
+        }
+    }
+}

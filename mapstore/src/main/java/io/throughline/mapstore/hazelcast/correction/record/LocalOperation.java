@@ -1,0 +1,53 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.spi.impl.NodeEngine;
+import com.hazelcast.spi.impl.operationservice.MutatingOperation;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that a member runs on one of its own partitions, and never sends. It waits in the queue of its map and partition like any
+ * write. Afterwards the backups get what the owner holds for its keys.
+ */
+public abstract class LocalOperation extends MapOperation implements MutatingOperation {
+
+    protected LocalOperation(String map) {
+        super(map);
+    }
+
+    /** Returns the keys that the operation may have changed. */
+    protected abstract List<Data> keys();
+
+    /** The answer is a failure if this member does not own the partition. */
+    public final CompletableFuture<?> start(NodeEngine engine, int partition) {
+        CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
+        address(engine, partition);
+        setOperationResponseHandler((answered, response) -> {
+            if (response instanceof Throwable failure) {
+                answer.completeExceptionally(failure);
+            } else {
+                answer.complete(null);
+            }
+        });
+        engine.getOperationService().execute(this);
+        return answer;
+    }
+
+    protected final void address(NodeEngine engine, int partition) {
+        setNodeEngine(engine)
+                .setPartitionId(partition)
+                .setCallerUuid(engine.getLocalMember().getUuid());
+    }
+
+    /** The caller gets the failure as the answer. */
+    @Override
+    public final void logError(Throwable failure) {}
+
+    @Override
+    public final int getClassId() {
+        throw new UnsupportedOperationException("it stays on its member");
+    }
+}

@@ -1,0 +1,123 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.spi.exception.PartitionMigratingException;
+import com.hazelcast.spi.impl.operationservice.BackupOperation;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The queue in which the operations of one map and partition wait for each other. It tells {@link TransactionLocks} when an operation
+ * arrives and when it has ended, whether with an answer or an error. Only the partition thread uses it.
+ */
+final class OperationQueue extends AbstractSet<MapOperation> {
+
+    private final Set<MapOperation> operations;
+    private final TransactionLocks locks;
+    private final AtomicInteger gains;
+    private int knownGains;
+    private int changes;
+    private long turnBegan;
+
+    /** How many operations at the head of the queue arrived before the member last gained the partition. */
+    private int outdated;
+
+    /**
+     * @param operations is empty, and keeps the order of arrival
+     * @param gains counts how often the member has gained the partition
+     */
+    OperationQueue(Set<MapOperation> operations, TransactionLocks locks, AtomicInteger gains) {
+        this.operations = operations;
+        this.locks = locks;
+        this.gains = gains;
+    }
+
+    Set<MapOperation> operations() {
+        return operations;
+    }
+
+    TransactionLocks locks() {
+        return locks;
+    }
+
+    /**
+     * Fails the running operation if another member has owned the partition since its arrival, because the values and locks that it has
+     * seen may have changed there. Hazelcast notices that only if the operation takes a step while the partition is away.
+     */
+    void checkOwnedSinceArrival() {
+        noteGain();
+        if (outdated == 0) {
+            return;
+        }
+        MapOperation running = operations.iterator().next();
+        if (running.validatesTarget() && !(running instanceof BackupOperation)) {
+            throw new PartitionMigratingException("partition " + running.getPartitionId()
+                    + " went to another member and came back during an operation on map '" + running.getName() + "'");
+        }
+    }
+
+    void turnBegins(long now) {
+        turnBegan = now;
+    }
+
+    /** Returns when the running operation got its turn, which may have been in an earlier record store. */
+    long turnBegan() {
+        return turnBegan;
+    }
+
+    int changeStamp() {
+        return changes + gains.get();
+    }
+
+    void advanceChangeStamp() {
+        changes++;
+    }
+
+    private void noteGain() {
+        if (knownGains != gains.get()) {
+            knownGains = gains.get();
+            outdated = operations.size();
+        }
+    }
+
+    @Override
+    public boolean add(MapOperation operation) {
+        noteGain();
+        boolean added = operations.add(operation);
+        if (added) {
+            advanceChangeStamp();
+            locks.arrived(operation);
+        }
+        return added;
+    }
+
+    /**
+     * The operation stays in the queue while others are woken. One that found the queue empty would start a second runner beside the
+     * one that is calling this ({@code StepRunner.start}).
+     */
+    @Override
+    public boolean remove(Object ended) {
+        if (!(ended instanceof MapOperation operation) || !operations.contains(operation)) {
+            return false;
+        }
+        try {
+            locks.ended(operation);
+        } finally {
+            operations.remove(operation);
+            outdated = Math.max(0, outdated - 1);
+        }
+        return true;
+    }
+
+    @Override
+    public Iterator<MapOperation> iterator() {
+        return operations.iterator();
+    }
+
+    @Override
+    public int size() {
+        return operations.size();
+    }
+}

@@ -1,0 +1,101 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.impl.MapContainer;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
+import com.hazelcast.map.impl.operation.steps.PutAllOpSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.record.Record;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the steps of a putAll that call the map store, so that the store gets all entries of a partition in one call.
+ *
+ * <p>Hazelcast 5.7.0 stores the entries one at a time. If one fails, the earlier ones are in their rows, while memory keeps their old
+ * values. A store that sees the whole call can evict those. It can also let the entries share commits.
+ */
+public enum PutAllTogether implements IMapOpStep {
+    /** Of old values, where somebody listens for them. */
+    LOAD_ALL {
+        @Override
+        public boolean isLoadStep() {
+            return true;
+        }
+
+        @Override
+        public void runStep(State state) {
+            PutAllOpSteps.LOAD_ALL.runStep(state);
+        }
+
+        @Override
+        public Step<?> nextStep(State state) {
+            return STORE_ALL;
+        }
+    },
+
+    STORE_ALL {
+        @Override
+        public boolean isStoreStep() {
+            return true;
+        }
+
+        @Override
+        public void runStep(State state) {
+            begin(state).await(state);
+        }
+
+        @Override
+        public Step<?> nextStep(State state) {
+            return PutAllOpSteps.STORE_ALL.nextStep(state);
+        }
+    };
+
+    public static final Map<Step<?>, PutAllTogether> IN_PLACE_OF =
+            Map.of(PutAllOpSteps.LOAD_ALL, LOAD_ALL, PutAllOpSteps.STORE_ALL, STORE_ALL);
+
+    /**
+     * A partition's entries on their way to the shard.
+     *
+     * @param kept what goes to memory: of an attempt, the plain value that came out of its envelope
+     */
+    public record Part(StoreArguments arguments, StoreArguments.BulkStore writes, Map<Data, Object> kept) {
+
+        /** Waits for the writes, and leaves their values for the next step. */
+        public void await(State state) {
+            Map<Object, Object> rows = writes.await();
+            if (!rows.isEmpty()) {
+                kept.replaceAll((key, value) -> rows.get(arguments.key(key)));
+            }
+            state.setResult(kept);
+        }
+    }
+
+    /** Returns the entries that are about to be stored, as interceptors have left them. */
+    @SuppressWarnings("unchecked") // PutAllOpSteps keeps them there.
+    public static Map<Data, Object> entriesOf(State state) {
+        return (Map<Data, Object>) state.getResult();
+    }
+
+    public static Part begin(State state) {
+        MapContainer map = state.getRecordStore().getMapContainer();
+        StoreArguments arguments = StoreArguments.of(map);
+        Map<Data, Object> kept = new HashMap<>();
+        Map<Object, @Nullable Object> stored = new LinkedHashMap<>();
+        entriesOf(state).forEach((key, value) -> {
+            Object object = arguments.value(value);
+            kept.put(key, Serialization.forHazelcast(object));
+            stored.put(
+                    arguments.key(key),
+                    state.getRecordStore() instanceof GridRecordStore records
+                            ? records.forStore(object, Record.UNSET)
+                            : object);
+        });
+        return new Part(arguments, arguments.store().beginStoreAll(stored), kept);
+    }
+}

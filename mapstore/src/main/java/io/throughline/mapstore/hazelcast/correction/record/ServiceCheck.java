@@ -1,0 +1,47 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.TriggerLoadIfNeededOperation;
+import com.hazelcast.map.impl.operation.steps.UtilSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.operation.steps.engine.Step;
+import com.hazelcast.map.impl.tx.TxnRollbackOperation;
+import com.hazelcast.map.impl.tx.TxnUnlockOperation;
+import com.hazelcast.spi.impl.operationservice.BackupOperation;
+import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses the operations that read or write entries while their map is out of service on this member. */
+final class ServiceCheck {
+
+    private ServiceCheck() {}
+
+    /**
+     * Returns the step that refuses an operation, or null if it may run.
+     *
+     * @param hazelcasts the operation's own first step
+     */
+    static @Nullable Step<?> refusal(Step<?> hazelcasts, State state) {
+        RuntimeException outage = usesEntries(hazelcasts, state.getOperation())
+                ? GridRecordStore.of(state).outage()
+                : null;
+        return outage == null
+                ? null
+                : RoutedStep.step(
+                        ignored -> {
+                            throw outage;
+                        },
+                        null);
+    }
+
+    /** Backups, evictions, rollbacks and an older member's first use of a partition must go on, because other members may serve the map. */
+    private static boolean usesEntries(Step<?> first, MapOperation operation) {
+        if (first != UtilSteps.DIRECT_RUN_STEP) {
+            return !(operation instanceof BackupOperation
+                    || operation instanceof TxnUnlockOperation
+                    || operation instanceof TxnRollbackOperation);
+        }
+        return operation instanceof ReadonlyOperation && !(operation instanceof TriggerLoadIfNeededOperation);
+    }
+}

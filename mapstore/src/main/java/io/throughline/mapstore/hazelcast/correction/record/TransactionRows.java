@@ -1,0 +1,142 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.map.impl.operation.KeyBasedMapOperation;
+import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
+import com.hazelcast.map.impl.operation.steps.PutOpSteps;
+import com.hazelcast.map.impl.operation.steps.RemoveOpSteps;
+import com.hazelcast.map.impl.operation.steps.UtilSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.tx.MapTxnOperation;
+import com.hazelcast.map.impl.tx.TxnDeleteOperation;
+import com.hazelcast.map.impl.tx.TxnLockAndGetOperation;
+import com.hazelcast.map.impl.tx.TxnSetOperation;
+import com.hazelcast.map.impl.tx.VersionedValue;
+import com.hazelcast.transaction.impl.TransactionLogRecord;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
+import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.table.Fingerprint;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The route of a transaction's getForUpdate and commit, in a map that other programs write too. They do not see Hazelcast's lock, so
+ * the commit stores only if the row is as it was read. The row's {@link Fingerprint} travels in place of the entry's version, which
+ * Hazelcast carries from the lock to the commit, also across a migration and into XA's recovery.
+ */
+public final class TransactionRows implements Route {
+
+    private final State state;
+    private final Route usual;
+    private final FreshRows rows;
+    private boolean askedRow;
+
+    TransactionRows(State state, Route usual) {
+        this.state = state;
+        this.usual = usual;
+        this.rows = new FreshRows(state);
+    }
+
+    /** Only getForUpdate asks for a load. */
+    static boolean concern(State state) {
+        MapOperation operation = state.getOperation();
+        return operation instanceof TxnLockAndGetOperation
+                ? state.isShouldLoad()
+                : Fingerprint.isOne(state.getVersion())
+                        && (operation instanceof TxnSetOperation || operation instanceof TxnDeleteOperation);
+    }
+
+    /** Returns an operation's answer, with the fingerprint if it is a lock that has read its row. */
+    static @Nullable Object answerOf(State state) {
+        MapOperation operation = state.getOperation();
+        return operation instanceof TxnLockAndGetOperation && Fingerprint.isOne(state.getVersion())
+                ? new VersionedValue(operation.getNodeEngine().toData(state.getOldValue()), state.getVersion())
+                : operation.getResponse();
+    }
+
+    /** Refuses a transaction if a row that it has read has changed. A change after this check fails only that key's write. */
+    public static void check(Collection<TransactionLogRecord> records, MapServiceContext service) {
+        Map<String, List<KeyBasedMapOperation>> byMap = records.stream()
+                .map(TransactionLogRecord::newCommitOperation)
+                .filter(commit -> commit instanceof MapTxnOperation ofMap && Fingerprint.isOne(ofMap.getVersion()))
+                .map(KeyBasedMapOperation.class::cast)
+                .collect(Collectors.groupingBy(MapOperation::getName));
+        if (records.size() > 1) {
+            // A single write waits for its row by itself. Several would be stored in part.
+            byMap.forEach((map, commits) -> {
+                StoreArguments arguments = StoreArguments.of(service.getMapContainer(map));
+                arguments
+                        .store()
+                        .awaitOpenWrites(commits.stream()
+                                .map(commit -> arguments.key(commit.getKey()))
+                                .toList());
+            });
+        }
+        byMap.forEach((map, commits) -> check(map, commits, StoreArguments.of(service.getMapContainer(map))));
+    }
+
+    private static void check(String map, List<KeyBasedMapOperation> commits, StoreArguments arguments) {
+        Map<Object, Long> expected = new HashMap<>();
+        commits.forEach(
+                commit -> expected.put(arguments.key(commit.getKey()), ((MapTxnOperation) commit).getVersion()));
+        arguments.store().read(expected.keySet()).forEach((key, row) -> {
+            if (!Objects.equals(expected.get(key), row.fingerprint())) {
+                throw new HazelcastException(new RefusedException(
+                                ErrorCode.ROW_CHANGED,
+                                "another program has changed key " + RowOperation.shown(key.toString()) + " of map '"
+                                        + map
+                                        + "' since the transaction read it. Nothing was stored. Repeat the transaction.",
+                                null)
+                        .getMessage());
+            }
+        });
+    }
+
+    @Override
+    public IMapOpStep inPlaceOf(IMapOpStep step) {
+        return state.getOperation() instanceof TxnLockAndGetOperation ? ofLock(step) : ofCommit(step);
+    }
+
+    private IMapOpStep ofLock(IMapOpStep step) {
+        if (askedRow) {
+            return rows.inPlaceOf(usual.inPlaceOf(step));
+        }
+        askedRow = true;
+        StoreArguments arguments = StoreArguments.of(state.getRecordStore().getMapContainer());
+        return rows.load(
+                List.of(state.getKey()),
+                RoutedStep.step(same -> state.setVersion(rows.fingerprint(arguments.key(state.getKey()))), step));
+    }
+
+    /** Hazelcast ends a removal early if it finds no entry, but another program may just have taken that entry. */
+    private IMapOpStep ofCommit(IMapOpStep hazelcasts) {
+        IMapOpStep step =
+                hazelcasts == UtilSteps.FINAL_STEP && !askedRow && state.getOperation() instanceof TxnDeleteOperation
+                        ? RemoveOpSteps.DELETE
+                        : usual.inPlaceOf(hazelcasts);
+        boolean puts = step == PutOpSteps.STORE;
+        if (!puts && step != RemoveOpSteps.DELETE) {
+            return step;
+        }
+        askedRow = true;
+        return RoutedStep.waiting(
+                same -> ChangesTogether.store(
+                        state,
+                        puts ? List.of(state) : List.of(),
+                        puts ? List.of() : List.of(state),
+                        new Conditions(key -> state.getVersion(), null)),
+                () -> step.nextStep(state));
+    }
+}

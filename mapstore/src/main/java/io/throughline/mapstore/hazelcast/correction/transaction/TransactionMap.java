@@ -1,0 +1,188 @@
+package io.throughline.mapstore.hazelcast.correction.transaction;
+
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.services.TransactionalService;
+import com.hazelcast.internal.util.IterationType;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.query.Query;
+import com.hazelcast.map.impl.query.QueryEngine;
+import com.hazelcast.map.impl.query.QueryResult;
+import com.hazelcast.map.impl.query.Target;
+import com.hazelcast.map.impl.tx.TransactionalMapProxy;
+import com.hazelcast.query.PagingPredicate;
+import com.hazelcast.query.Predicates;
+import com.hazelcast.query.impl.CachedQueryEntry;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.transaction.TransactionNotActiveException;
+import com.hazelcast.transaction.TransactionOptions.TransactionType;
+import com.hazelcast.transaction.TransactionalObject;
+import com.hazelcast.transaction.impl.Transaction;
+import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
+import io.throughline.mapstore.hazelcast.hook.CallHooks;
+import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A map as a transaction sees it. Of what the transaction itself has written, Hazelcast's own (5.7.0) compares the wrong value in {@code
+ * replace(key, old, new)}: it brings back a key that was removed, and forgets the new value, on which the next call then decides.
+ */
+public final class TransactionMap extends TransactionalMapProxy {
+
+    /** A query engine that can answer from a map's rows instead of its memory. */
+    public interface RowQueries extends QueryEngine {
+        boolean readsRows(String map);
+    }
+
+    private TransactionMap(String map, MapService service, NodeEngineImpl engine, Transaction transaction) {
+        super(map, service, engine, transaction);
+    }
+
+    /**
+     * To be called before the first transaction.
+     *
+     * @throws ReflectiveOperationException if this Hazelcast has other fields
+     */
+    public static void putInto(Hooks hooks, NodeEngineImpl engine, Predicate<String> maps)
+            throws ReflectiveOperationException {
+        CallHooks.link();
+        hooks.maps().wrapTransactions(hazelcasts -> new TransactionalService() {
+            @Override
+            @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as Hazelcast declares it
+            public <T extends TransactionalObject> T createTransactionalObject(String map, Transaction transaction) {
+                T plain = hazelcasts.createTransactionalObject(map, transaction); // An earlier hook may refuse the map.
+                return maps.test(map)
+                        ? (T) new TransactionMap(map, hooks.context().service(), engine, transaction)
+                        : plain;
+            }
+
+            @Override
+            public void rollbackTransaction(UUID transaction) {
+                hazelcasts.rollbackTransaction(transaction);
+            }
+        });
+    }
+
+    @Override
+    public Object get(Object key, boolean skipNearCache) {
+        return wouldWaitForItself(key) ? getForUpdate(key) : super.get(key, skipNearCache);
+    }
+
+    @Override
+    public boolean containsKey(Object key, boolean skipNearCache) {
+        return wouldWaitForItself(key) ? getForUpdate(key) != null : super.containsKey(key, skipNearCache);
+    }
+
+    /** The lock of a one-phase transaction blocks the reads of others. Hazelcast locks in the client's name, but reads in the member's. */
+    private boolean wouldWaitForItself(Object key) {
+        return tx.isOriginatedFromClient()
+                && tx.getTransactionType() == TransactionType.ONE_PHASE
+                && valueMap.containsKey(mapServiceContext.toData(key, partitionStrategy));
+    }
+
+    @Override
+    public boolean replace(Object key, Object expected, Object update) {
+        Objects.requireNonNull(expected, "oldValue can't be null");
+        Objects.requireNonNull(update, "newValue can't be null");
+        boolean same = mapServiceContext.toData(expected).equals(mapServiceContext.toData(getForUpdate(key)));
+        if (same) {
+            put(key, update);
+        }
+        return same;
+    }
+
+    @Override
+    public Object replace(Object key, Object value) {
+        readRow(key);
+        return super.replace(key, value);
+    }
+
+    @Override
+    public Object putIfAbsent(Object key, Object value) {
+        readRow(key);
+        return super.putIfAbsent(key, value);
+    }
+
+    @Override
+    public boolean remove(Object key, Object expected) {
+        readRow(key);
+        return super.remove(key, expected);
+    }
+
+    /** Makes the commit depend on the row, if other programs write it too ({@link TransactionRows}). */
+    private void readRow(Object key) {
+        if (StoreArguments.of(mapServiceContext.getMapContainer(name)).store().hasOtherWriters()) {
+            getForUpdate(key);
+        }
+    }
+
+    /** Hazelcast's own size asks the partitions. The keys come from a query, and take the transaction's writes into account. */
+    @Override
+    public int size() {
+        return mapServiceContext.getQueryEngine(name) instanceof RowQueries queries && queries.readsRows(name)
+                ? matching(Predicates.alwaysTrue(), IterationType.KEY).size()
+                : super.size();
+    }
+
+    /** Hazelcast's own compares a member's keys by {@code equals}, and keeps a key whose new value no longer matches. */
+    @Override
+    @SuppressWarnings("rawtypes") // as Hazelcast declares it
+    public Set keySet(com.hazelcast.query.Predicate predicate) {
+        return matching(predicate, IterationType.KEY).keySet().stream()
+                .map(this::toObjectIfNeeded)
+                .collect(Collectors.toSet());
+    }
+
+    /** Hazelcast's own would not compare the transaction's writes by the types of their columns. */
+    @Override
+    @SuppressWarnings("rawtypes") // as Hazelcast declares it
+    public Collection values(com.hazelcast.query.Predicate predicate) {
+        return types().columns().isEmpty()
+                ? super.values(predicate)
+                : matching(predicate, IterationType.ENTRY).values().stream()
+                        .map(this::toObjectIfNeeded)
+                        .collect(Collectors.toList());
+    }
+
+    private TypedPredicates types() {
+        return TypedPredicates.of(mapServiceContext.getMapContainer(name));
+    }
+
+    /** The values are null if only keys are wanted. */
+    private Map<Data, Object> matching(com.hazelcast.query.Predicate<?, ?> predicate, IterationType wanted) {
+        Objects.requireNonNull(predicate, "The predicate must not be null.");
+        if (predicate instanceof PagingPredicate) {
+            throw new IllegalArgumentException("A transaction does not support paging predicates.");
+        }
+        if (tx.getState() != Transaction.State.ACTIVE) {
+            throw new TransactionNotActiveException("The transaction is not active.");
+        }
+        Query query = Query.of()
+                .mapName(name)
+                .predicate(predicate)
+                .iterationType(wanted)
+                .build();
+        QueryResult committed = mapServiceContext.getQueryEngine(name).execute(query, Target.ALL_NODES);
+        Map<Data, Object> entries = new HashMap<>();
+        committed.forEach(row -> entries.put(row.getKey(), row.getValue()));
+        for (Data key : CallHooks.writtenKeys(this)) {
+            Object value = get(key);
+            if (value != null
+                    && types().typed(predicate)
+                            .apply(new CachedQueryEntry<>(ss, key, value, mapServiceContext.getExtractors(name)))) {
+                entries.put(key, value);
+            } else {
+                entries.remove(key);
+            }
+        }
+        incrementOtherOperationsStat();
+        return entries;
+    }
+}

@@ -1,0 +1,66 @@
+package io.throughline.mapstore.hazelcast.probe;
+
+import com.hazelcast.client.impl.clientside.HazelcastClientInstanceImpl;
+import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.ClientGetDistributedObjectsCodec;
+import com.hazelcast.client.impl.protocol.codec.MCGetClusterMetadataCodec;
+import com.hazelcast.client.impl.protocol.codec.MCGetMemberConfigCodec;
+import com.hazelcast.client.impl.spi.impl.ClientInvocation;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.version.MemberVersion;
+import io.throughline.mapstore.compact.CompactSchema;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.writer.GridMembers;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What a client can ask a cluster about itself without changing it. Thread-safe. */
+public final class ClusterFacts {
+
+    private final HazelcastClientInstanceImpl client;
+
+    /** A map, a queue or any other distributed object. */
+    public record Structure(String service, String name) {}
+
+    public ClusterFacts(HazelcastInstance client) {
+        this.client = ((HazelcastClientProxy) client).client;
+    }
+
+    /** Unlike {@code getDistributedObjects}, this makes no proxies, some of which need further jars. */
+    public List<Structure> structures() {
+        return ClientGetDistributedObjectsCodec.decodeResponse(ask(ClientGetDistributedObjectsCodec.encodeRequest()))
+                .stream()
+                .map(object -> new Structure(object.getServiceName(), object.getName()))
+                .toList();
+    }
+
+    /** Returns a member's configuration as XML. A member may allow this only to its Management Center. */
+    public String memberConfig() {
+        return MCGetMemberConfigCodec.decodeResponse(ask(MCGetMemberConfigCodec.encodeRequest()));
+    }
+
+    /** Returns the cluster's time. The same restriction applies. */
+    public Instant time() {
+        return Instant.ofEpochMilli(
+                MCGetClusterMetadataCodec.decodeResponse(ask(MCGetClusterMetadataCodec.encodeRequest())).clusterTime);
+    }
+
+    /** Before 5.2, Compact was absent or a preview with other schemas. */
+    public Optional<CompactSchema> schema(long id) {
+        boolean hasCompact = client.getCluster().getMembers().stream()
+                .allMatch(member -> member.getVersion().compareTo(MemberVersion.of(5, 2, 0)) >= 0);
+        return hasCompact
+                ? Optional.ofNullable(client.getSchemaService().get(id)).map(Serialization::fromHazelcast)
+                : Optional.empty();
+    }
+
+    public boolean isThroughline() {
+        return client.getCluster().getMembers().stream().anyMatch(GridMembers::namesItsGrid);
+    }
+
+    private ClientMessage ask(ClientMessage request) {
+        return new ClientInvocation(client, request, null).invoke().join();
+    }
+}

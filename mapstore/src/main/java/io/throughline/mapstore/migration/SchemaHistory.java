@@ -1,0 +1,229 @@
+package io.throughline.mapstore.migration;
+
+import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.schema.GridTables;
+import io.throughline.mapstore.schema.PlainNotice;
+import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.schema.SqlFiles;
+import io.throughline.mapstore.schema.SqlReason;
+import io.throughline.mapstore.schema.TableScript;
+import io.throughline.mapstore.table.Table;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings one schema of one shard up to date with the files in {@code sql/}. Each schema has a history of its own, so
+ * that a map is added or dropped by itself.
+ */
+final class SchemaHistory {
+
+    private static final Logger log = LoggerFactory.getLogger(SchemaHistory.class);
+
+    private static final String FIND = "SELECT FROM pg_namespace WHERE nspname = ?";
+
+    private final String shard;
+    private final DataSource owner;
+    private final String ownerRole;
+    private final String memberRole;
+    private final @Nullable Consumer<String> dryRun;
+
+    /** @param dryRun takes the SQL instead of the shard, if it is given */
+    SchemaHistory(
+            String shard, DataSource owner, String ownerRole, String memberRole, @Nullable Consumer<String> dryRun) {
+        this.dryRun = dryRun;
+        this.shard = shard;
+        this.owner = owner;
+        this.ownerRole = ownerRole;
+        this.memberRole = memberRole;
+    }
+
+    /** The schema with the grid's own tables. */
+    void migrateGrid() {
+        migrate(GridTables.SCHEMA, "shard", Map.of());
+    }
+
+    /**
+     * Runs only those pending migrations of the grid's schema that touch no table, so that members find their functions. Flyway does not
+     * record them, and runs them again in their turn. Every migration can be repeated.
+     */
+    void migrateGridWithoutTables() {
+        String schema = GridTables.SCHEMA;
+        try (Connection connection = owner.getConnection()) {
+            for (String file : pending(owner, schema, "shard")) {
+                String sql = SqlFiles.script(file, Map.of("schema", schema, "member_role", quoted(memberRole)));
+                if (TableScript.of(sql).grows(Set.of()).isEmpty()) {
+                    run(connection, sql);
+                }
+            }
+        } catch (SQLException e) {
+            throw refused(schema, SqlReason.of(e), e);
+        }
+    }
+
+    void update(PlainNotice notice) {
+        try (Connection connection = owner.getConnection()) {
+            Optional<String> change = notice.change(connection);
+            if (change.isPresent()) {
+                run(connection, change.get());
+            }
+        } catch (SQLException e) {
+            throw refused(GridTables.SCHEMA, SqlReason.of(e), e);
+        }
+    }
+
+    /** A map's schema. */
+    void migrateMap(Table table) {
+        migrate(table.config().schema(), "map", placeholders(table));
+        SqlFiles.laterScripts(table).forEach(file -> runLater(file, table));
+    }
+
+    static Map<String, String> placeholders(Table table) {
+        return Map.of(
+                "schema", table.config().schema(),
+                "shared", String.valueOf(table.config().sharesTable()),
+                "key_type", table.keyType().column().sqlName(),
+                "value_type", table.valueType().column().sqlName(),
+                "declared_value_type", table.valueType().declaredType());
+    }
+
+    /** Lists the versioned migrations of a folder in their order, as those that a schema without a history lacks. Changes nothing. */
+    static List<String> versioned(DataSource source, String folder) throws SQLException {
+        return pending(source, "pg_catalog", folder);
+    }
+
+    private static List<String> pending(DataSource source, String schema, String folder) throws SQLException {
+        try {
+            return Stream.of(flyway(source, schema, folder)
+                            .placeholderReplacement(false)
+                            .load()
+                            .info()
+                            .pending())
+                    .filter(migration -> migration.getVersion() != null)
+                    .map(migration -> folder + "/" + migration.getScript())
+                    .toList();
+        } catch (FlywayException e) {
+            throw new SQLException(reason(e), e);
+        }
+    }
+
+    private static FluentConfiguration flyway(DataSource source, String schema, String folder) {
+        return Flyway.configure(SchemaHistory.class.getClassLoader())
+                .dataSource(source)
+                .connectRetries(3)
+                .connectRetriesInterval(1)
+                .locations("classpath:io/throughline/sql/" + folder)
+                .failOnMissingLocations(true)
+                .defaultSchema(schema)
+                .table(GridTables.HISTORY)
+                .cleanDisabled(true)
+                .validateMigrationNaming(true)
+                .loggers("slf4j");
+    }
+
+    /** This is no Flyway callback, because Flyway refuses one that it finds twice, as it does when two jars contain this library. */
+    private void runLater(String file, Table table) {
+        String schema = table.config().schema();
+        try (Connection connection = owner.getConnection()) {
+            run(connection, SqlFiles.script(file, placeholders(table)));
+        } catch (SQLException e) {
+            throw refused(schema, SqlReason.of(e), e);
+        }
+    }
+
+    private void run(Connection connection, String sql) throws SQLException {
+        if (dryRun == null) {
+            Queries.execute(connection, sql);
+        } else {
+            dryRun.accept(sql);
+        }
+    }
+
+    private void migrate(String schema, String folder, Map<String, String> columnTypes) {
+        makeIfMissing(schema);
+        Map<String, String> placeholders = new HashMap<>(columnTypes);
+        placeholders.putAll(Map.of("schema", schema, "member_role", quoted(memberRole)));
+        Flyway flyway = flyway(owner, schema, folder).placeholders(placeholders).load();
+        try {
+            if (dryRun != null) {
+                for (MigrationInfo pending : flyway.info().pending()) {
+                    dryRun.accept(SqlFiles.script(folder + "/" + pending.getScript(), placeholders));
+                }
+                return;
+            }
+            int ran = flyway.migrate().migrationsExecuted;
+            if (ran > 0) {
+                log.info("{}: schema {} brought up to date by {} migrations", shard, schema, ran);
+            }
+        } catch (FlywayException e) {
+            throw refused(schema, reason(e), e);
+        }
+    }
+
+    /**
+     * Flyway would make it too, but tries for ten seconds where it may not (13.12, DbSchemas). It is looked for first, as
+     * CREATE SCHEMA IF NOT EXISTS asks for a right on the database even where there is nothing to make.
+     */
+    private void makeIfMissing(String schema) {
+        try (Connection connection = owner.getConnection();
+                PreparedStatement find = connection.prepareStatement(FIND)) {
+            find.setString(1, schema);
+            try (ResultSet found = find.executeQuery()) {
+                if (!found.next()) {
+                    run(connection, "CREATE SCHEMA \"" + quoted(schema) + "\";");
+                }
+            }
+        } catch (SQLException e) {
+            throw refused(schema, SqlReason.of(e), e);
+        }
+    }
+
+    private StartRefusedException refused(String schema, String reason, Exception cause) {
+        String wayOut = metLock(cause)
+                ? "Another session, such as pg_dump, has locked a table there; start again when it has ended"
+                : "That role must own the database, and role " + memberRole + " must exist";
+        return new StartRefusedException(
+                "Throughline may not start here:\n  " + shard + ": schema " + schema
+                        + " can't be brought up to date as role " + ownerRole + ": " + reason + ". " + wayOut,
+                cause);
+    }
+
+    private static boolean metLock(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql && "55P03".equals(sql.getSQLState())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    // The placeholder stands between double quotes.
+    private static String quoted(String identifier) {
+        return identifier.replace("\"", "\"\"");
+    }
+
+    private static String reason(FlywayException e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql) {
+                return SqlReason.of(sql);
+            }
+        }
+        return String.valueOf(e.getMessage()).replaceAll("\\s+", " ").strip();
+    }
+}

@@ -1,5 +1,0 @@
-/** Moves partitions between shards, and makes all other changes of the routes (docs/internals/moves.md). */
-@NullMarked
-package io.throughline.mapstore.move;
-
-import org.jspecify.annotations.NullMarked;

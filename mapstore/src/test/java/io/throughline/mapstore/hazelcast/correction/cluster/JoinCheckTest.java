@@ -1,0 +1,30 @@
+package io.throughline.mapstore.hazelcast.correction.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.instance.BuildInfoProvider;
+import com.hazelcast.instance.impl.DefaultNodeExtension;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.instance.impl.Node;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SharedShards.class)
+class JoinCheckTest {
+
+    /** Enterprise needs a licence, so the open-source Hazelcast is told to say that it is Enterprise. */
+    @Test
+    void on_enterprise_the_node_extension_can_be_cast_and_the_member_still_names_its_grid(GridDatabase database) {
+        System.setProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE, "true");
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
+            Node node = ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node;
+            assertThat(node.getNodeExtension()).isInstanceOf(DefaultNodeExtension.class);
+            assertThat(node.getLocalMember().getAttributes()).containsKey("throughline.grid");
+        } finally {
+            System.clearProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE);
+        }
+    }
+}

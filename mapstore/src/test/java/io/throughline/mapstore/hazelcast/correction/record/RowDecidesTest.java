@@ -1,0 +1,493 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
+import com.hazelcast.map.listener.EntryUpdatedListener;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
+import com.hazelcast.query.Predicates;
+import com.hazelcast.transaction.HazelcastXAResource;
+import com.hazelcast.transaction.TransactionalMap;
+import com.hazelcast.transaction.impl.xa.SerializableXID;
+import io.micrometer.core.instrument.Counter;
+import io.throughline.mapstore.XaResources;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.fixture.Shop;
+import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Calls that depend on a value meet a program that writes by SQL. Each value is a counter. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class RowDecidesTest {
+
+    private static final String TABLES = """
+            CREATE TABLE rows (id text PRIMARY KEY, n integer CHECK (n < 1000000));
+            CREATE TABLE records (LIKE rows INCLUDING ALL);
+            CREATE FUNCTION end_session() RETURNS trigger SECURITY DEFINER LANGUAGE plpgsql
+                AS 'BEGIN PERFORM nextval(''shop.tries''), pg_terminate_backend(pg_backend_pid()), pg_sleep(60); END';
+            CREATE SEQUENCE tries;
+            CREATE TRIGGER ends AFTER UPDATE ON records FOR EACH ROW WHEN (NEW.n = 7777) EXECUTE FUNCTION end_session();
+            CREATE TRIGGER same BEFORE UPDATE ON rows FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()""";
+
+    private static final String MAPS = Shop.map("rows", "whole-map-calls: stored")
+            + Shop.map("records", "value-format: columns", "whole-map-calls: memory") + """
+              kept: {value-format: text, outside-writes: seen-at-once, keep-for: 1h}
+              expiring: {value-format: binary, outside-writes: seen-at-once, entry-ttl: row}
+              "shared*": {schema: shared, value-format: json, outside-writes: seen-at-once}
+            partitions: 4
+            write: {timeout: 90s, queue-limit: 8, batch-limit: 8}
+            """;
+
+    enum Kind {
+        ROWS,
+        RECORDS,
+        KEPT,
+        EXPIRING,
+        SHARED;
+
+        String map() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        Object value(String key, int n) {
+            return switch (this) {
+                case ROWS -> Shop.json("{'id':'" + key + "','n':" + n + "}");
+                case RECORDS ->
+                    GenericRecordBuilder.compact("records")
+                            .setString("id", key)
+                            .setNullableInt32("n", n)
+                            .build();
+                case KEPT -> "" + n;
+                case EXPIRING -> ("" + n).getBytes(StandardCharsets.UTF_8);
+                case SHARED -> Shop.json("" + n);
+            };
+        }
+
+        Object plusOne(String key, Object value) {
+            return value(key, number(value) + 1);
+        }
+
+        /** Fills in the table, its key, its counter as a number, its value's column, and the cast of a number to that. */
+        String sql(String text) {
+            return switch (this) {
+                case ROWS, RECORDS -> text.formatted("shop." + map(), "id", "n", "n", "");
+                case KEPT -> text.formatted("kept.entries", "key", "value::int", "value", "");
+                case EXPIRING ->
+                    text.formatted("expiring.entries", "key", "encode(value, 'escape')::int", "value", "::text::bytea");
+                case SHARED -> text.formatted("shared.entries", "key", "value::text::int", "value", "::text::json");
+            };
+        }
+    }
+
+    private record AddOne(Kind kind) implements EntryProcessor<String, Object, Integer> {
+        @Override
+        public Integer process(Map.Entry<String, Object> entry) {
+            meanwhile.accept(entry.getKey());
+            entry.setValue(kind.plusOne(entry.getKey(), entry.getValue()));
+            return number(entry.getValue());
+        }
+    }
+
+    private static volatile Consumer<String> meanwhile = key -> {};
+
+    private Shop shop;
+    private EmbeddedGrid grid;
+    private HazelcastInstance client;
+    private String key;
+
+    /** Another key of the same partition. */
+    private String near;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        shop = Shop.create(database, TABLES);
+        grid = EmbeddedGrid.start(database, 2, yaml -> yaml + MAPS);
+        grid.awaitSafe();
+        client = grid.newClient();
+    }
+
+    @AfterAll
+    void stop() {
+        client.shutdown();
+        grid.close();
+    }
+
+    @BeforeEach
+    void newKeys() {
+        meanwhile = any -> {};
+        key = Stream.generate(() -> "é, {" + UUID.randomUUID())
+                .filter(candidate -> Partitions.of(client, candidate) == 1)
+                .findFirst()
+                .orElseThrow();
+        near = Partitions.neighbourOf(client, key);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conditions_are_decided_by_a_change_that_commits_during_the_call(Kind kind) throws Exception {
+        IMap<String, Object> map = withZeros(kind);
+
+        assertThat(racing(add(kind, 100), () -> map.replace(key, kind.value(key, 0), kind.value(key, 1))))
+                .isFalse();
+        assertThat(racing(add(kind, 100), () -> map.remove(key, kind.value(key, 100))))
+                .isFalse();
+        assertThat(number(racing(add(kind, 100), () -> map.replace(key, kind.value(key, 7)))))
+                .isEqualTo(300);
+        assertThat(racing(delete(kind), () -> map.replace(key, kind.value(key, 8))))
+                .isNull();
+        assertThat(row(kind, key)).isEmpty();
+
+        String insert = kind.sql("UPDATE %1$s SET %2$s = '" + key + "' WHERE %2$s = '" + near + "'");
+        assertThat(number(racing(insert, () -> map.putIfAbsent(key, kind.value(key, 9)))))
+                .isZero();
+        assertThat(row(kind, key)).containsExactly("0");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_old_entry_in_memory_decides_nothing(Kind kind) {
+        IMap<String, Object> map = withZeros(kind);
+        shop.execute(delete(kind));
+        assertThat(map.remove(key, kind.value(key, 0))).isFalse();
+        assertThat(map.putIfAbsent(key, kind.value(key, 1))).isNull();
+        shop.execute(add(kind, 1));
+        assertThat(map.replace(key, kind.value(key, 2), kind.value(key, 2))).isTrue();
+        assertThat(map.remove(key, kind.value(key, 2))).isTrue();
+        assertThat(row(kind, key)).isEmpty();
+        assertThat(map.get(key)).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void processors_run_again_only_for_the_rows_that_have_changed(Kind kind) throws Exception {
+        IMap<String, Object> map = withZeros(kind);
+        List<Integer> heard = new CopyOnWriteArrayList<>();
+        map.addEntryListener(
+                (EntryUpdatedListener<String, Object>) event -> heard.add(number(event.getValue())), key, true);
+
+        assertThat(racing(add(kind, 100), () -> map.executeOnKey(key, new AddOne(kind))))
+                .isEqualTo(101);
+        assertThat(number(racing(add(kind, 100), () -> map.compute(key, kind::plusOne))))
+                .isEqualTo(202);
+        assertThat(racing(add(kind, 100), () -> map.executeOnKeys(Set.of(key, near), new AddOne(kind))))
+                .isEqualTo(Map.of(key, 303, near, 1));
+
+        assertThat(row(kind, key)).containsExactly("303");
+        assertThat(row(kind, near)).containsExactly("1");
+        await().until(() -> heard, List.of(101, 202, 303)::equals);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ROWS", "RECORDS"})
+    void calls_on_all_entries_check_their_predicate_again(Kind kind) throws Exception {
+        IMap<String, Object> map = client.getMap(kind.map());
+        Stream.of(key, near).forEach(each -> map.set(each, kind.value(each, -5), 1, TimeUnit.HOURS));
+
+        assertThat(racing(delete(kind), () -> map.executeOnEntries(new AddOne(kind), Predicates.equal("n", -5))))
+                .isEqualTo(Map.of(near, -4));
+        map.set(key, kind.value(key, -9), 1, TimeUnit.HOURS);
+        racing(add(kind, 10), Executors.callable(() -> map.removeAll(Predicates.equal("n", -9))));
+
+        assertThat(row(kind, key)).containsExactly("1");
+    }
+
+    @Test
+    void a_later_round_that_fails_does_not_deny_what_is_stored() {
+        Kind kind = Kind.ROWS;
+        IMap<String, Object> map = withZeros(kind);
+        assertThatThrownBy(() ->
+                        racing(add(kind, 999_999), () -> map.executeOnKeys(Set.of(key, near), new AddOne(kind))))
+                .hasMessageContainingAll("[UNKNOWN", "has stored 1 key(s)", "23514");
+        assertThat(map.get(near)).isEqualTo(kind.value(near, 1));
+    }
+
+    @Test
+    void a_row_is_also_checked_beside_one_that_violates_a_constraint() {
+        Kind kind = Kind.ROWS;
+        IMap<String, Object> map = withZeros(kind);
+        map.set(near, kind.value(near, 999_999));
+        meanwhile = any -> shop.execute(add(kind, 50));
+        assertThatThrownBy(() -> map.executeOnKeys(Set.of(key, near), new AddOne(kind)))
+                .hasMessageContaining("23514")
+                .hasMessageNotContaining("Stored: '");
+        assertThat(row(kind, key)).containsExactly("100");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ROWS", "KEPT", "EXPIRING"})
+    void a_query_cache_drops_an_entry_whose_row_a_call_finds_deleted(Kind kind) throws Exception {
+        IMap<String, Object> map = client.getMap(kind.map());
+        QueryCache<String, Object> cache = map.getQueryCache(key, Predicates.equal("__key", key), true);
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                map.set(key, kind.value(key, 0), 1, TimeUnit.HOURS);
+                return cache.containsKey(key);
+            });
+            assertThat(racing(delete(kind), () -> map.replace(key, kind.value(key, 1))))
+                    .isNull();
+            await().atMost(Duration.ofMinutes(1)).until(cache::isEmpty);
+        } finally {
+            cache.destroy();
+        }
+    }
+
+    @Test
+    void a_call_on_many_keys_waits_for_room_in_the_queue() {
+        IMap<String, Object> map = client.getMap("kept");
+        Map<String, Object> zeros = IntStream.range(0, 150).boxed().collect(Collectors.toMap(n -> key + n, n -> "0"));
+        map.putAll(zeros);
+        assertThat(map.executeOnKeys(zeros.keySet(), new AddOne(Kind.KEPT))).hasSameSizeAs(zeros);
+    }
+
+    @Test
+    void a_write_whose_answer_is_lost_is_not_sent_again() {
+        Kind kind = Kind.RECORDS;
+        IMap<String, Object> map = withZeros(kind);
+        shop.execute(add(kind, 7776));
+        assertThatThrownBy(() -> map.executeOnKey(key, new AddOne(kind)))
+                .hasMessageContainingAll("[UNKNOWN", "its answer was lost");
+        assertThat(shop.query("SELECT last_value FROM shop.tries")).containsExactly("1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_transfer_waits_for_an_open_sql_transaction_and_is_refused_whole(Kind kind) {
+        withZeros(kind);
+        assertThatThrownBy(() -> racing(
+                        add(kind, 100),
+                        () -> inTransaction(
+                                kind,
+                                both -> Stream.of(key, near)
+                                        .forEach(each -> both.set(each, kind.plusOne(each, both.getForUpdate(each)))))))
+                .hasMessageContaining("[REFUSED ROW_CHANGED]");
+        assertThat(row(kind, near)).containsExactly("0");
+    }
+
+    @Test
+    void a_call_gives_up_on_a_row_that_changes_every_time() {
+        IMap<String, Object> map = withZeros(Kind.KEPT);
+        meanwhile = any -> shop.execute(add(Kind.KEPT, 1000));
+        assertThatThrownBy(() -> map.executeOnKey(key, new AddOne(Kind.KEPT))).hasMessageContaining("ROW_CHANGED]");
+        assertThat(row(Kind.KEPT, key).get(0)).endsWith("000");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_transaction_stores_only_if_its_rows_are_as_it_has_read_them(Kind kind) {
+        IMap<String, Object> map = withZeros(kind);
+        assertThatThrownBy(() -> inTransaction(kind, both -> {
+                    both.set(near, kind.plusOne(near, both.getForUpdate(key)));
+                    shop.execute(add(kind, 100));
+                }))
+                .hasMessageContainingAll("[REFUSED ROW_CHANGED]", key);
+        assertThat(row(kind, near)).containsExactly("0");
+        assertThat(List.of(key, near)).noneMatch(map::isLocked);
+
+        Consumer<TransactionalMap<String, Object>> addOne =
+                one -> one.set(key, kind.plusOne(key, one.getForUpdate(key)));
+        assertThatThrownBy(() -> racing(add(kind, 100), () -> inTransaction(kind, addOne)))
+                .hasMessageContaining("ROW_CHANGED]");
+        inTransaction(kind, addOne);
+        assertThatThrownBy(() ->
+                        racing(add(kind, 100), () -> inTransaction(kind, one -> one.remove(key, kind.value(key, 201)))))
+                .hasMessageContaining("ROW_CHANGED]");
+        assertThat(row(kind, key)).containsExactly("301");
+
+        inTransaction(kind, blind -> {
+            blind.set(key, kind.value(key, 5));
+            shop.execute(add(kind, 100));
+        });
+        assertThat(row(kind, key)).containsExactly("5");
+        for (int time = 0; time < 2; time++) {
+            inTransaction(kind, one -> {
+                one.getForUpdate(key);
+                one.delete(key);
+            });
+            assertThat(row(kind, key)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_xa_branch_votes_against_its_commit(boolean onePhase) throws XAException {
+        IMap<String, Object> map = withZeros(Kind.KEPT);
+        HazelcastXAResource resource = XaResources.of(client);
+        Xid xid = new SerializableXID(1, near.getBytes(StandardCharsets.UTF_8), new byte[] {1});
+        resource.start(xid, XAResource.TMNOFLAGS);
+        resource.getTransactionContext().getMap("kept").replace(key, "1");
+        resource.end(xid, XAResource.TMSUCCESS);
+        shop.execute(add(Kind.KEPT, 100));
+
+        assertThatThrownBy(onePhase ? () -> resource.commit(xid, true) : () -> resource.prepare(xid))
+                .hasFieldOrPropertyWithValue("errorCode", XAException.XA_RBROLLBACK);
+        assertThat(map.isLocked(key)).isFalse();
+    }
+
+    /** A backup's copy interrupts the partition between the commit's store and its next step, so Hazelcast repeats the commit. */
+    @Test
+    void a_commit_that_meets_its_own_write_is_not_called_refused() throws Exception {
+        key = grid.keysOf(grid.member(0), key).get(0);
+        Kind kind = Kind.ROWS;
+        withZeros(kind);
+        int partition = Partitions.of(client, key);
+        Node node = ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node;
+        PartitionStateManager flags = node.partitionService.getPartitionStateManager();
+        Executor onPartition =
+                task -> node.nodeEngine.getOperationService().execute(new PartitionTask(partition, task));
+        Runnable interruption = () -> {
+            await().during(Duration.ofMillis(200))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> row(kind, key).contains("1"));
+            if (flags.trySetMigratingFlag(partition)) {
+                onPartition.execute(() -> flags.clearMigratingFlag(partition));
+            }
+        };
+
+        Throwable failure = catchThrowable(() -> racing(
+                add(kind, 0),
+                () -> inTransaction(kind, one -> one.replace(key, kind.value(key, 1))),
+                () -> onPartition.execute(interruption)));
+
+        assertThat(row(kind, key)).containsExactly("1");
+        if (failure != null) { // On a busy machine, the interruption may miss the step.
+            assertThat(failure).hasMessageContainingAll("[UNKNOWN ROW_CHANGED]", "to see what became of it");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void three_writers_add_to_one_counter_a_thousand_times_each() throws Exception {
+        Kind kind = Kind.ROWS;
+        IMap<String, Object> map = withZeros(kind);
+        try (Connection session = grid.database().connect(Shop.SHARD);
+                Statement sql = session.createStatement()) {
+            List<Future<?>> writers = List.of(
+                    aThousandTimes(() -> sql.executeUpdate(add(kind, 1))),
+                    aThousandTimes(() -> map.compute(key, kind::plusOne)),
+                    aThousandTimes(() -> map.executeOnKey(key, new AddOne(kind))));
+            for (Future<?> writer : writers) {
+                writer.get();
+            }
+        }
+        assertThat(row(kind, key)).containsExactly("3000");
+    }
+
+    private static Future<?> aThousandTimes(Callable<?> call) {
+        return Partitions.inBackground(() -> {
+            int acknowledged = 0;
+            while (acknowledged < 1000) {
+                try {
+                    call.call();
+                    acknowledged++;
+                } catch (HazelcastException gaveUp) {
+                    assertThat(gaveUp).hasMessageContaining("ROW_CHANGED]");
+                }
+            }
+            return true;
+        });
+    }
+
+    /** Commits a change by SQL when the call has decided without it, and its write has met the row's lock. */
+    private <T> T racing(String sql, Callable<T> call) throws Exception {
+        return racing(sql, call, () -> {});
+    }
+
+    private <T> T racing(String sql, Callable<T> call, Runnable beforeCommit) throws Exception {
+        try (Connection other = shop.begin(sql)) {
+            double before = retries();
+            Future<T> answer = Partitions.inBackground(call);
+            await().pollInterval(Duration.ofMillis(10))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> answer.isDone() || retries() > before);
+            beforeCommit.run();
+            other.commit();
+            return answer.get();
+        }
+    }
+
+    private double retries() {
+        return grid.meters().get("throughline.batch.retries").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
+    }
+
+    private boolean inTransaction(Kind kind, Consumer<TransactionalMap<String, Object>> work) {
+        return client.executeTransaction(transaction -> {
+            work.accept(transaction.getMap(kind.map()));
+            return true;
+        });
+    }
+
+    private IMap<String, Object> withZeros(Kind kind) {
+        IMap<String, Object> map = client.getMap(kind.map());
+        Stream.of(key, near).forEach(each -> map.set(each, kind.value(each, 0)));
+        return map;
+    }
+
+    private String add(Kind kind, int n) {
+        return kind.sql("UPDATE %1$s SET %4$s = (%3$s + " + n + ")%5$s WHERE %2$s = '" + key + "'");
+    }
+
+    private String delete(Kind kind) {
+        return kind.sql("DELETE FROM %s WHERE %s = '" + key + "'");
+    }
+
+    private List<String> row(Kind kind, String of) {
+        return shop.query(kind.sql("SELECT %3$s FROM %1$s WHERE %2$s = '" + of + "'"));
+    }
+
+    private static int number(Object value) {
+        if (value instanceof GenericRecord record) {
+            return record.getInt32("n");
+        }
+        String text = value instanceof byte[] bytes ? new String(bytes, StandardCharsets.UTF_8) : value.toString();
+        return Integer.parseInt(text.replaceAll(".*:|}", ""));
+    }
+}

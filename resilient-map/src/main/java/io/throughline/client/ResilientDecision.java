@@ -1,0 +1,71 @@
+package io.throughline.client;
+
+import io.throughline.client.MemberBreakers.Permit;
+import io.throughline.client.MemberBreakers.Work;
+import io.throughline.client.direct.DirectOperation;
+import io.throughline.client.direct.DirectOutcome;
+import io.throughline.client.direct.Sending;
+import io.throughline.client.direct.SentAttempt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that the shard does in any case: one with a condition, as what the cache holds may be behind, or a remove,
+ * whose tombstone the cache can't write. Then the cache is told; while it answers in time, every client sees the outcome as
+ * soon as this one does. Thread-safe.
+ */
+final class ResilientDecision {
+
+    private final String map;
+    private final DirectOperation operation;
+    private final @Nullable SentAttempt attempt;
+    private final Fallbacks fallbacks;
+    private final CompletableFuture<DirectOutcome> result = new CompletableFuture<>();
+
+    /** @param attempt what was sent to a member before, and may still arrive */
+    ResilientDecision(String map, DirectOperation operation, @Nullable SentAttempt attempt, Fallbacks fallbacks) {
+        this.map = map;
+        this.operation = operation;
+        this.attempt = attempt;
+        this.fallbacks = fallbacks;
+    }
+
+    CompletableFuture<DirectOutcome> start() {
+        Sending sending = new Sending(fallbacks.config().directTimeout());
+        Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
+            if (failure != null) {
+                if (!Fallbacks.wasNotLetIn(failure)) {
+                    var unused = fallbacks.invalidations().of(map, operation.key());
+                }
+                result.completeExceptionally(failure);
+            } else if (outcome.applied()) {
+                tellTheCache(outcome, fallbacks.quick(sending.turnNanos()));
+            } else {
+                fallbacks.overlay().add(map, operation.key());
+                result.complete(outcome);
+            }
+        });
+        return result;
+    }
+
+    private void tellTheCache(DirectOutcome outcome, boolean shardWasQuick) {
+        CompletableFuture<Void> told = fallbacks.invalidations().of(map, operation.key());
+        Permit permit = fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
+        if (permit == null) {
+            result.complete(outcome);
+            return;
+        }
+        Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> {
+            if (result.complete(outcome)) {
+                Permit.giveBack(permit, shardWasQuick);
+            }
+        });
+        Stages.whenDone(told, (done, failure) -> {
+            timeout.cancel(false);
+            if (result.complete(outcome)) {
+                permit.answered();
+            }
+        });
+    }
+}

@@ -1,0 +1,298 @@
+package io.throughline.client;
+
+import com.hazelcast.map.IMap;
+import io.throughline.client.MemberAnswer.Kind;
+import io.throughline.client.MemberBreakers.Permit;
+import io.throughline.client.MemberBreakers.Work;
+import io.throughline.client.direct.DirectOperation;
+import io.throughline.client.direct.Sending;
+import io.throughline.client.direct.SentAttempt;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.UnknownOutcomeException;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One put: an attempt through the cache, and a fallback to the shard if that is slow. Both are the same operation, by its
+ * id, so the row takes it once, whichever comes first.
+ *
+ * <p>The cache decides until the fallback begins, and again if it answers before anything of the fallback was sent; from
+ * there on the shard decides. Thread-safe.
+ */
+final class ResilientPut {
+
+    private static final CompletableFuture<Void> NOTHING_TO_EVICT = CompletableFuture.completedFuture(null);
+
+    private final IMap<Object, Object> map;
+    private final DirectOperation operation;
+
+    /** The application's own object, by which its Near Cache knows the entry. */
+    private final Object key;
+
+    private final Object value;
+    private final Fallbacks fallbacks;
+    private final CompletableFuture<ServedBy> result = new CompletableFuture<>();
+    private final AtomicBoolean decided = new AtomicBoolean();
+    private final boolean ofMany;
+
+    /** The time of a call with many keys begins for each key when its turn has come. */
+    private volatile Sending sending;
+
+    private volatile boolean attemptRefused;
+    private volatile CompletableFuture<Void> evicted = NOTHING_TO_EVICT;
+
+    ResilientPut(
+            IMap<Object, Object> map,
+            DirectOperation operation,
+            Object key,
+            Object value,
+            Fallbacks fallbacks,
+            boolean ofMany) {
+        this.map = map;
+        this.operation = operation;
+        this.key = key;
+        this.value = value;
+        this.fallbacks = fallbacks;
+        this.ofMany = ofMany;
+        this.sending = new Sending(fallbacks.config().directTimeout(), ofMany);
+    }
+
+    DirectOperation operation() {
+        return operation;
+    }
+
+    CompletableFuture<ServedBy> result() {
+        return result;
+    }
+
+    /** Completes when the cache has heard of a direct write. It must be called after the result has completed. */
+    CompletableFuture<Void> evicted() {
+        return evicted;
+    }
+
+    private void begin() {
+        if (ofMany) {
+            sending = new Sending(fallbacks.config().directTimeout(), true);
+        }
+    }
+
+    /** Skips the cache. */
+    void startDirectly() {
+        begin();
+        fallBack(null, null);
+    }
+
+    void start() {
+        Permit permit = askForPermit();
+        if (permit == null) {
+            startDirectly();
+            return;
+        }
+        begin();
+        SentAttempt attempt = operation.attempt(fallbacks.config().cacheTimeout());
+        CompletableFuture<Void> answer =
+                set(map, key, new AttemptEnvelope(attempt.attempt(), value), operation.ttlMillis());
+        Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> timedOut(permit, attempt));
+        Stages.whenDone(answer, (done, failure) -> {
+            timeout.cancel(false);
+            if (failure == null) {
+                written(permit);
+            } else {
+                failed(permit, attempt, failure);
+            }
+        });
+    }
+
+    private @Nullable Permit askForPermit() {
+        return fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
+    }
+
+    /** Sends the attempts of one partition in one message. The first put holds the permit for all. None may have a time to live. */
+    static void startTogether(List<ResilientPut> puts) {
+        ResilientPut first = puts.get(0);
+        if (puts.size() == 1) {
+            first.start();
+            return;
+        }
+        Permit permit = first.askForPermit();
+        if (permit == null) {
+            puts.forEach(ResilientPut::startDirectly);
+            return;
+        }
+        Duration patience = first.fallbacks.config().cacheTimeout();
+        Map<ResilientPut, SentAttempt> attempts = new LinkedHashMap<>();
+        IdentityHashMap<Object, Object> envelopes = new IdentityHashMap<>();
+        for (ResilientPut put : puts) {
+            put.begin();
+            SentAttempt attempt = put.operation.attempt(patience);
+            attempts.put(put, attempt);
+            envelopes.put(put.key, new AttemptEnvelope(attempt.attempt(), put.value));
+        }
+        CompletableFuture<Void> answer = sent(() -> first.map.setAllAsync(envelopes));
+        AtomicBoolean settled = new AtomicBoolean();
+        Future<?> timeout = first.fallbacks.after(patience, () -> {
+            if (settled.compareAndSet(false, true)) {
+                attempts.forEach((put, attempt) -> put.timedOut(put.equals(first) ? permit : null, attempt));
+            }
+        });
+        Stages.whenDone(answer, (done, failure) -> {
+            timeout.cancel(false);
+            if (failure == null) {
+                puts.forEach(put -> put.written(put.equals(first) ? permit : null));
+                return;
+            }
+            MemberAnswer said = MemberAnswer.of(failure);
+            boolean nothingIsStored = (said.kind() == Kind.REFUSED || said.kind() == Kind.REFUSED_BY_THIS_MEMBER)
+                    && first.fallbacks.breakers().stillOwns(permit, first.operation.key());
+            if (!settled.compareAndSet(false, true)) {
+                puts.forEach(put -> put.attemptRefused = nothingIsStored);
+            } else if (nothingIsStored) {
+                permit.answered();
+                puts.forEach(ResilientPut::start); // The refusal may be meant for one key only.
+            } else {
+                attempts.forEach(
+                        (put, attempt) -> put.failedWithOthers(put.equals(first) ? permit : null, attempt, said));
+            }
+        });
+    }
+
+    /** The error does not say which keys were stored, so the shard decides each. It could not tell what a trigger has changed. */
+    private void failedWithOthers(@Nullable Permit permit, SentAttempt attempt, MemberAnswer answer) {
+        decided.set(true);
+        if (answer.kind() == Kind.ASK_THE_SHARD) {
+            fallBack(permit, attempt);
+            return;
+        }
+        Permit.giveBackAnswered(permit);
+        if (answer.kind() == Kind.ALTERED) {
+            altered(answer);
+        } else {
+            fallBack(null, attempt);
+        }
+    }
+
+    static CompletableFuture<Void> set(IMap<Object, Object> map, Object key, AttemptEnvelope envelope, long ttlMillis) {
+        return sent(() -> ttlMillis == 0
+                ? map.setAsync(key, envelope)
+                : map.setAsync(key, envelope, ttlMillis, TimeUnit.MILLISECONDS));
+    }
+
+    private static CompletableFuture<Void> sent(Supplier<CompletionStage<Void>> call) {
+        try {
+            return call.get().toCompletableFuture();
+        } catch (RuntimeException notSent) {
+            return CompletableFuture.failedFuture(notSent);
+        }
+    }
+
+    private void written(@Nullable Permit permit) {
+        if (decided.compareAndSet(false, true)) {
+            Permit.giveBackAnswered(permit);
+            result.complete(ServedBy.CACHE);
+        } else if (sending.callOff()) {
+            result.complete(ServedBy.CACHE);
+        }
+    }
+
+    private void failed(Permit permit, SentAttempt attempt, Throwable failure) {
+        MemberAnswer answer = MemberAnswer.of(failure);
+        boolean refused = answer.kind() == Kind.REFUSED
+                || (answer.kind() == Kind.REFUSED_BY_THIS_MEMBER
+                        && fallbacks.breakers().stillOwns(permit, operation.key()));
+        if (!decided.compareAndSet(false, true)) {
+            attemptRefused = refused;
+            if (answer.isDenial() && sending.callOff()) {
+                result.completeExceptionally(answer.refusal(failure));
+            }
+        } else if (refused) {
+            permit.answered();
+            result.completeExceptionally(answer.refusal(failure));
+        } else {
+            goOn(permit, attempt, answer);
+        }
+    }
+
+    private void goOn(Permit permit, SentAttempt attempt, MemberAnswer answer) {
+        switch (answer.kind()) {
+            case WRITTEN -> {
+                permit.answered();
+                invalidate();
+                result.complete(ServedBy.SHARD);
+            }
+            case LATE -> {
+                permit.answered();
+                fallBack(null, attempt);
+            }
+            case LOCKED -> {
+                permit.answered();
+                fallBack(null, fallbacks.breakers().stillOwns(permit, operation.key()) ? null : attempt);
+            }
+            case AHEAD -> {
+                permit.answered();
+                fallBack(null, null);
+            }
+            case ALTERED -> {
+                permit.answered();
+                altered(answer);
+            }
+            case REFUSED, REFUSED_BY_THIS_MEMBER, ASK_THE_SHARD -> fallBack(permit, attempt);
+        }
+    }
+
+    private void altered(MemberAnswer answer) {
+        invalidate();
+        result.completeExceptionally(new UnknownOutcomeException(answer.code(), answer.story(), null));
+    }
+
+    private void timedOut(@Nullable Permit permit, SentAttempt attempt) {
+        if (decided.compareAndSet(false, true)) {
+            fallBack(permit, attempt);
+        }
+    }
+
+    /**
+     * @param permit null where the cache was not asked
+     * @param attempt what the cache was asked; may arrive at the row at any time
+     */
+    private void fallBack(@Nullable Permit permit, @Nullable SentAttempt attempt) {
+        Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
+            Permit.giveBack(permit, failure == null && outcome.applied() && fallbacks.quick(sending.turnNanos()));
+            if (failure != null) {
+                result.completeExceptionally(verdict(failure));
+            } else if (outcome.applied()) {
+                invalidate();
+                result.complete(ServedBy.SHARD);
+            }
+        });
+    }
+
+    /** Where the shard was never reached and the member has refused as well, nothing is in doubt. */
+    private Throwable verdict(Throwable failure) {
+        if (attemptRefused && sending.callOff()) {
+            return operation.refused(
+                    ErrorCode.SHARD_UNAVAILABLE,
+                    "neither a member nor this client reached the shard",
+                    "Try again when the shard has a primary and a quorum.",
+                    failure);
+        }
+        if (!Fallbacks.wasNotLetIn(failure)) {
+            invalidate();
+        }
+        return failure;
+    }
+
+    private void invalidate() {
+        evicted = fallbacks.invalidations().of(map.getName(), operation.key());
+    }
+}

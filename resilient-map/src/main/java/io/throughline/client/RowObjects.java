@@ -1,0 +1,53 @@
+package io.throughline.client;
+
+import com.hazelcast.nio.serialization.genericrecord.GenericRecord;
+import io.throughline.client.direct.DirectMap;
+import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.internal.Serialized;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between an application's objects and what a map's rows take. Only the formats {@code any} and {@code columns} change them. Thread-safe. */
+record RowObjects(DirectMap rows, Serialization serialization, Executor deserializers) {
+
+    Object key(Object key) {
+        return rows.hasSerializedKeys()
+                ? serialization.serializeKey(Objects.requireNonNull(key, "the key is null"))
+                : key;
+    }
+
+    Object value(Object value) {
+        Objects.requireNonNull(value, "a value is null; remove takes a key away");
+        if (rows.hasRecords()) {
+            return serialization.asRecord(value);
+        }
+        return rows.hasSerializedValues() ? serialization.serialize(value) : value;
+    }
+
+    // The caller has named the type of the map's values as V.
+    @SuppressWarnings("unchecked")
+    <V, R> CompletableFuture<R> fromRow(@Nullable Object value, Function<@Nullable V, R> answer) {
+        return value instanceof Serialized || value instanceof GenericRecord
+                ? CompletableFuture.supplyAsync(() -> answer.apply((V) toObject(value)), deserializers)
+                : CompletableFuture.completedFuture(answer.apply((V) value));
+    }
+
+    /** An object may wait for its Compact schema, which Hazelcast's own threads must not do. */
+    Executor whereValuesMayBeRead() {
+        return rows.hasSerializedValues() || rows.hasRecords() ? deserializers : Runnable::run;
+    }
+
+    /** Must run on {@link #whereValuesMayBeRead}. */
+    @SuppressWarnings("unchecked") // The caller has named the type of the map's values as V.
+    <V> Reading<V> fromMember(@Nullable Serialized value) {
+        return new Reading<>(value == null ? null : (V) toObject(value), ServedBy.CACHE);
+    }
+
+    /** A record from the shard is serialized first, so that the application gets the same class as from a member. */
+    private Object toObject(Object value) {
+        return serialization.deserialize(value instanceof Serialized bytes ? bytes : serialization.serialize(value));
+    }
+}
