@@ -11,11 +11,12 @@ import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import io.throughline.mapstore.internal.ServerFindings;
+import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.schema.UserTables;
 import io.throughline.mapstore.settings.HazelcastSettings;
 import io.throughline.mapstore.settings.SecureSettings;
-import io.throughline.mapstore.shard.Receivers;
 import io.throughline.mapstore.shard.ShardFault;
+import io.throughline.mapstore.shard.ShardLook;
 import io.throughline.mapstore.shard.ShardProbe;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -29,9 +30,9 @@ public final class Inspection {
 
     private Inspection() {}
 
-    /** Returns the SQL condition under which the row {@code sender} of {@code pg_stat_replication} is a physical standby. */
-    public static String isStandby() {
-        return Receivers.IS_STANDBY;
+    /** Returns the physical standbys of a primary, as members report them. */
+    public static List<ShardReport.Standby> standbys(Connection primary) throws SQLException {
+        return ShardLook.standbys(primary);
     }
 
     /**

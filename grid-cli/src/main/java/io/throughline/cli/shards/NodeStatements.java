@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,14 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class NodeStatements {
 
     private static final String ROLE = "SELECT pg_is_in_recovery()";
-
-    private static final String STANDBYS = """
-            SELECT application_name, state = 'streaming', sync_state, %s
-            FROM pg_stat_replication AS sender
-            WHERE sync_state IS NOT NULL AND %s
-            ORDER BY 1""";
-
-    private static final String LAG = "(pg_current_wal_lsn() - replay_lsn)::bigint";
 
     /** The view has no row while a standby is not connected, and a row without values for a role outside pg_read_all_stats. */
     private static final String RECEIVER = """
@@ -62,28 +53,17 @@ public final class NodeStatements {
 
     /** Returns as much as the server tells: the standbys with their lag, without it, or none. */
     static List<Standby> standbys(Connection primary) throws SQLException {
-        for (String lag : List.of(LAG, "NULL::bigint")) {
-            try {
-                return standbys(primary, lag);
-            } catch (SQLException e) {
-                if (!ServerErrors.isNotAvailable(e)) {
-                    throw e;
-                }
+        try {
+            return Inspection.standbys(primary).stream()
+                    .map(each -> new Standby(
+                            each.name(), each.streaming(), each.sync(), each.lagBytes() < 0 ? null : each.lagBytes()))
+                    .toList();
+        } catch (SQLException e) {
+            if (ServerErrors.isNotAvailable(e)) {
+                return List.of();
             }
+            throw e;
         }
-        return List.of();
-    }
-
-    private static List<Standby> standbys(Connection primary, String lag) throws SQLException {
-        List<Standby> standbys = new ArrayList<>();
-        try (Statement statement = primary.createStatement();
-                ResultSet rows = statement.executeQuery(STANDBYS.formatted(lag, Inspection.isStandby()))) {
-            while (rows.next()) {
-                standbys.add(new Standby(
-                        rows.getString(1), rows.getBoolean(2), rows.getString(3), rows.getObject(4, Long.class)));
-            }
-        }
-        return standbys;
     }
 
     /** Returns the name by which a standby is connected to its primary; empty if it isn't, and null if the server does not tell. */

@@ -75,9 +75,7 @@ public final class ShardLook {
                 shard.name(),
                 primary,
                 receivers.isPresent(),
-                standbys.stream()
-                        .map(each -> standby(each, addressOf.apply(each), lags.getOrDefault(each.pid(), Lag.UNKNOWN)))
-                        .toList(),
+                standbys(standbys, addressOf, lags),
                 all.stream()
                         .filter(each -> !each.standby())
                         .map(ShardLook::otherReceiver)
@@ -85,9 +83,28 @@ public final class ShardLook {
                 writers);
     }
 
-    private static Standby standby(Receiver receiver, String address, Lag lag) {
-        return new Standby(
-                receiver.name(), address, receiver.streaming(), receiver.sync(), lag.missingBytes(), lag.lagBytes());
+    /** Returns a primary's physical standbys with their IP addresses. The list is empty for a role that is not in pg_read_all_stats. */
+    public static List<Standby> standbys(Connection primary) throws SQLException {
+        List<Receiver> standbys =
+                Receivers.of(primary).stream().filter(Receiver::standby).toList();
+        Map<Integer, Lag> lags = standbys.isEmpty() ? Map.of() : lags(primary);
+        return standbys(standbys, Receiver::address, lags);
+    }
+
+    private static List<Standby> standbys(
+            List<Receiver> receivers, Function<Receiver, String> addressOf, Map<Integer, Lag> lags) {
+        return receivers.stream()
+                .map(each -> {
+                    Lag lag = lags.getOrDefault(each.pid(), Lag.UNKNOWN);
+                    return new Standby(
+                            each.name(),
+                            addressOf.apply(each),
+                            each.streaming(),
+                            each.sync(),
+                            lag.missingBytes(),
+                            lag.lagBytes());
+                })
+                .toList();
     }
 
     private static OtherReceiver otherReceiver(Receiver receiver) {
