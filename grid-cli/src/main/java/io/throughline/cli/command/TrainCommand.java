@@ -34,7 +34,10 @@ import picocli.CommandLine.Spec;
 final class TrainCommand implements Callable<Integer> {
 
     private static final List<String> WHOLE_JARS = List.of(
+            "grid-core",
+            "resilient-map",
             "mapstore",
+            "grid-admin",
             "local-postgres",
             "local-members",
             "grid-member",
