@@ -1,5 +1,7 @@
 """The package as it is installed and as type checkers see it."""
 
+import ast
+import graphlib
 import inspect
 import shutil
 import subprocess
@@ -84,6 +86,20 @@ def _public_names() -> Iterator[str]:
 
 def _parameters(thing: object) -> str:
     return f"({', '.join(inspect.signature(thing).parameters)})" if inspect.isroutine(thing) else ""
+
+
+def test_no_modules_import_each_other() -> None:
+    modules = {f"throughline.{file.stem}": file for file in (FOLDER / "throughline").glob("*.py")}
+    graphlib.TopologicalSorter({name: modules.keys() & _imports(file) for name, file in modules.items()}).prepare()
+
+
+def _imports(file: Path) -> Iterator[str]:
+    """Includes the imports in functions, and those for type checkers."""
+    for node in ast.walk(ast.parse(file.read_bytes())):
+        if isinstance(node, ast.Import):
+            yield from (alias.name for alias in node.names)
+        elif isinstance(node, ast.ImportFrom):
+            yield from (str(node.module), *(f"{node.module}.{alias.name}" for alias in node.names))
 
 
 def test_its_types_hold():

@@ -1,10 +1,11 @@
 """One shard as a client sees it: what is sent there is sent again while a primary is replaced."""
 
+import threading
 import time
 from contextlib import ExitStack, contextmanager
 from copy import copy
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Optional, Sequence, Tuple
+from typing import Any, Dict, Iterator, List, Optional, Protocol, Sequence, Tuple
 
 import psycopg
 from psycopg_pool import ConnectionPool, PoolClosed, PoolTimeout
@@ -17,7 +18,7 @@ from throughline.connection import ShardConnection
 from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
 from throughline.interceptor_marks import InterceptorMarks
-from throughline.lane import LaneClosed, LaneFull, RowMoved, connections_for_writes
+from throughline.lane import LaneClosed, LaneFull, Lanes, RowMoved, connections_for_writes
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation, Verb
 from throughline.own_rights import Denial, OwnRights
@@ -33,9 +34,6 @@ from throughline.standbys import Standbys
 from throughline.statements import Reply
 from throughline.timings import Commits
 from throughline.write_statements import DirectCopy
-
-if TYPE_CHECKING:
-    from throughline.client_shards import ClientShards
 
 # How long one look for a connection takes: a pool that can't open one says so only then.
 _CONNECT_PATIENCE = 0.5
@@ -57,10 +55,25 @@ class DirectOutcome:
     column: Optional[Column] = None
 
 
+class OtherShards(Protocol):
+    """What a shard needs of the client's other shards to follow a row that has moved. ClientShards provides it."""
+
+    enabled: threading.Event
+    lanes: Dict[str, Lanes]
+
+    def of(self, map: MapSettings, partition: int) -> "DirectShard": ...
+
+    def refresh(self) -> None: ...
+
+    def last_move_of(self, shard: str) -> int: ...
+
+    def spread_around(self, clock: ShardClock, first_sent: int) -> ClockSpread: ...
+
+
 class DirectShard:
     """Its operations block, for fallback.direct-timeout at most and then one socket-timeout. Thread-safe."""
 
-    def __init__(self, settings: Settings, shard: str, grid: "Optional[ClientShards]" = None, clock: Optional[ShardClock] = None):
+    def __init__(self, settings: Settings, shard: str, grid: Optional[OtherShards] = None, clock: Optional[ShardClock] = None):
         """Takes the client's other shards, and a clock that stands in for this one's until it is connected."""
         self.name = shard
         self.hosts = settings.shards[shard]
