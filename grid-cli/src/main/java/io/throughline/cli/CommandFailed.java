@@ -2,6 +2,7 @@ package io.throughline.cli;
 
 import io.throughline.cli.terminal.Sentence;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 
 /** Ends a command with an exit code and a message for the user: what happened, and the way out. */
 public final class CommandFailed extends RuntimeException {
@@ -39,5 +40,16 @@ public final class CommandFailed extends RuntimeException {
     public String text() {
         String message = getMessage();
         return message == null ? exitCode.meaning() : message;
+    }
+
+    /** Says what went wrong, and gives the status to end with. */
+    public int report(CommandLine command) {
+        if (exitCode != ExitCode.READER_GONE) {
+            command.getErr().println(command.getColorScheme().errorText("grid: " + text()));
+        }
+        if (System.getenv("GRID_DEBUG") != null) {
+            printStackTrace(command.getErr());
+        }
+        return exitCode.status();
     }
 }

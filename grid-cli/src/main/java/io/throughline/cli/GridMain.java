@@ -18,7 +18,7 @@ public final class GridMain {
         StandardOutput output = StandardOutput.install();
         CommandLine commandLine = commandLine();
         if (arguments.length > 0 && List.of("import", "export").contains(arguments[0])) {
-            CrashGuard.install(failure -> Grid.report(failure, commandLine));
+            CrashGuard.install(failure -> failure.report(commandLine));
         }
         int status = execute(commandLine, arguments);
         System.exit(status > ExitCode.NO.status() ? status : arrived(output, commandLine, status));
@@ -29,7 +29,7 @@ public final class GridMain {
         try {
             return commandLine.execute(arguments);
         } catch (Error e) {
-            return Grid.report(CommandFailed.defect(e, ""), commandLine);
+            return CommandFailed.defect(e, "").report(commandLine);
         }
     }
 
@@ -42,7 +42,7 @@ public final class GridMain {
             output.check();
             return status;
         } catch (CommandFailed e) {
-            return e.exitCode() == ExitCode.READER_GONE ? status : Grid.report(e, commandLine);
+            return e.exitCode() == ExitCode.READER_GONE ? status : e.report(commandLine);
         }
     }
 

@@ -92,6 +92,11 @@ public final class LocalGrid implements AutoCloseable {
         return member;
     }
 
+    /** Starts members again that have ended, until the watch is closed. */
+    public GridWatch watch(Progress progress) {
+        return new GridWatch(parts, this::remember, progress);
+    }
+
     /** Lets {@code ./grid restart} reach this grid. */
     public RestartListener listenForRestarts(GridWatch watch, Progress progress) {
         return new RestartListener(parts, watch, progress);

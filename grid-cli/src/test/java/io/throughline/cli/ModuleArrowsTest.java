@@ -41,4 +41,8 @@ class ModuleArrowsTest {
     @ArchTest
     static final ArchRule packages_have_no_cycles =
             slices().matching("io.throughline.cli.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule subpackages_have_no_cycles =
+            slices().matching("io.throughline.cli.(**)").should().beFreeOfCycles();
 }

@@ -5,6 +5,24 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridCommand;
 import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.Failure;
+import io.throughline.cli.command.entries.GetCommand;
+import io.throughline.cli.command.entries.PutCommand;
+import io.throughline.cli.command.entries.RemoveCommand;
+import io.throughline.cli.command.entries.WhereCommand;
+import io.throughline.cli.command.secure.GridUsersSite;
+import io.throughline.cli.command.secure.SecureCommand;
+import io.throughline.cli.command.shards.ShardsCommand;
+import io.throughline.cli.command.status.AuditCommand;
+import io.throughline.cli.command.status.DoctorCommand;
+import io.throughline.cli.command.status.StatusCommand;
+import io.throughline.cli.command.status.TopCommand;
+import io.throughline.cli.command.transfer.ExportCommand;
+import io.throughline.cli.command.transfer.ImportCommand;
+import io.throughline.cli.command.up.DestroyCommand;
+import io.throughline.cli.command.up.DownCommand;
+import io.throughline.cli.command.up.LogsCommand;
+import io.throughline.cli.command.up.RestartCommand;
+import io.throughline.cli.command.up.UpCommand;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.member.CertificatesCommand;
 import io.throughline.member.users.UsersCommand;
@@ -89,18 +107,7 @@ public final class Grid implements Callable<Integer> {
     }
 
     private static int failed(Exception thrown, CommandLine command, ParseResult parsed) {
-        return report(explained(thrown), command);
-    }
-
-    /** Says what went wrong, and gives the status to end with. */
-    public static int report(CommandFailed failure, CommandLine command) {
-        if (failure.exitCode() != ExitCode.READER_GONE) {
-            command.getErr().println(command.getColorScheme().errorText("grid: " + failure.text()));
-        }
-        if (System.getenv("GRID_DEBUG") != null) {
-            failure.printStackTrace(command.getErr());
-        }
-        return failure.exitCode().status();
+        return explained(thrown).report(command);
     }
 
     private static CommandFailed explained(Exception thrown) {

@@ -13,12 +13,10 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 @Command(
         name = "size",
@@ -51,7 +49,7 @@ final class SizeCommand implements Callable<Integer> {
             names = "--ttl",
             paramLabel = "TIME",
             defaultValue = "5s",
-            converter = TimeSpanConverter.class,
+            converter = TimeSpan.Converter.class,
             description = "The maps' time to live (time-to-live-seconds). Default: ${DEFAULT-VALUE}")
     private TimeSpan ttl = TimeSpan.parse("5s");
 
@@ -59,7 +57,7 @@ final class SizeCommand implements Callable<Integer> {
             names = "--key-bytes",
             paramLabel = "SIZE",
             defaultValue = "20",
-            converter = ByteCountConverter.class,
+            converter = ByteCount.Converter.class,
             description = "The average size of a key. Default: ${DEFAULT-VALUE}")
     private ByteCount keyBytes = new ByteCount(20);
 
@@ -67,7 +65,7 @@ final class SizeCommand implements Callable<Integer> {
             names = "--value-bytes",
             paramLabel = "SIZE",
             defaultValue = "200",
-            converter = ByteCountConverter.class,
+            converter = ByteCount.Converter.class,
             description = "The average size of a value. Default: ${DEFAULT-VALUE}")
     private ByteCount valueBytes = new ByteCount(200);
 
@@ -96,7 +94,7 @@ final class SizeCommand implements Callable<Integer> {
     @Option(
             names = "--keep-for",
             paramLabel = "TIME",
-            converter = TimeSpanConverter.class,
+            converter = TimeSpan.Converter.class,
             description = "The maps' keep-for, such as 6h. Each put or load then keeps an entry for that long.")
     private @Nullable TimeSpan keepFor;
 
@@ -221,27 +219,5 @@ final class SizeCommand implements Callable<Integer> {
 
     private static void row(Screen screen, String name, String value, String meaning) {
         screen.print(String.format(Locale.ROOT, "%-13s %-14s %s", name, value, meaning));
-    }
-
-    static final class ByteCountConverter implements ITypeConverter<ByteCount> {
-        @Override
-        public ByteCount convert(String text) {
-            try {
-                return ByteCount.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
-    }
-
-    static final class TimeSpanConverter implements ITypeConverter<TimeSpan> {
-        @Override
-        public TimeSpan convert(String text) {
-            try {
-                return TimeSpan.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
     }
 }

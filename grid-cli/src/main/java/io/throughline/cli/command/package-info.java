@@ -1,4 +1,4 @@
-/** The commands. */
+/** The root of all commands, and the commands that need no grid. Each subpackage has one group of commands. */
 @NullMarked
 package io.throughline.cli.command;
 

@@ -1,6 +1,5 @@
 package io.throughline.cli.local;
 
-import io.throughline.cli.LocalGrid;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Progress;
 import java.util.HashMap;
@@ -20,7 +19,8 @@ public final class GridWatch implements AutoCloseable {
     private static final long LOOK_EVERY_MILLIS = 250;
     private static final int LOOKS_BETWEEN_MEMORIES = 8;
 
-    private final LocalGrid grid;
+    private final GridParts grid;
+    private final Runnable remember;
     private final Progress progress;
     private final Map<String, MemberWatch> watches = new HashMap<>();
     private final Set<String> ignored = new HashSet<>();
@@ -31,8 +31,10 @@ public final class GridWatch implements AutoCloseable {
         return thread;
     });
 
-    public GridWatch(LocalGrid grid, Progress progress) {
+    /** @param remember brings grid.json up to date */
+    public GridWatch(GridParts grid, Runnable remember, Progress progress) {
         this.grid = grid;
+        this.remember = remember;
         this.progress = progress;
         var unused =
                 clock.scheduleWithFixedDelay(this::poll, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
@@ -50,11 +52,11 @@ public final class GridWatch implements AutoCloseable {
 
     private synchronized void poll() {
         try {
-            grid.members().stream()
+            grid.members().all().stream()
                     .filter(member -> !ignored.contains(member.name()))
                     .forEach(this::poll);
             if (++looks % LOOKS_BETWEEN_MEMORIES == 0) {
-                grid.remember();
+                remember.run();
             }
         } catch (RuntimeException e) {
             // A watch that ended in silence would be worse than one that complains four times a second.
@@ -76,8 +78,9 @@ public final class GridWatch implements AutoCloseable {
                                         : " in " + watch.pause().toSeconds() + " s")
                                 + " (its log: " + member.log() + ")");
             case RESTART -> {
-                if (RunningMembers.mayStartAnother(grid.members())) {
-                    grid.restart(member.name());
+                if (RunningMembers.mayStartAnother(grid.members().all())) {
+                    grid.members().restart(member.name());
+                    remember.run();
                     watch.restarted(now);
                     progress.step(member.name(), "started again");
                 }

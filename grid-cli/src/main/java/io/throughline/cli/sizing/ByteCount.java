@@ -3,6 +3,8 @@ package io.throughline.cli.sizing;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
 
 /** A number of bytes as people write it: {@code 200}, {@code 16KiB}, {@code 1.5MiB}. */
 public record ByteCount(long bytes) {
@@ -37,5 +39,17 @@ public record ByteCount(long bytes) {
             power++;
         }
         return String.format(Locale.ROOT, value < 10 ? "%.1f %ciB" : "%.0f %ciB", value, UNITS.charAt(power - 1));
+    }
+
+    /** Parses the value of an option. */
+    public static final class Converter implements ITypeConverter<ByteCount> {
+        @Override
+        public ByteCount convert(String text) {
+            try {
+                return parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
     }
 }

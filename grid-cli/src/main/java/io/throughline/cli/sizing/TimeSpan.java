@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
 
 /** A duration as people write it: {@code 250ms}, {@code 5s}, {@code 2m}, {@code 1h}, {@code 7d}. */
 public record TimeSpan(Duration duration) {
@@ -26,5 +28,17 @@ public record TimeSpan(Duration duration) {
                     case "d" -> Duration.ofDays(number);
                     default -> Duration.ofSeconds(number);
                 });
+    }
+
+    /** Parses the value of an option. */
+    public static final class Converter implements ITypeConverter<TimeSpan> {
+        @Override
+        public TimeSpan convert(String text) {
+            try {
+                return parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
     }
 }

@@ -11,13 +11,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /** The small file beside a transfer's own, from which it is gone on with. Written whole or not at all; gone when done. */
-record Checkpoint(Path file) {
+public record Checkpoint(Path file) {
 
-    static Checkpoint of(Path transferred) {
+    public static Checkpoint of(Path transferred) {
         return new Checkpoint(transferred.resolveSibling(transferred.getFileName() + ".checkpoint"));
     }
 
-    Optional<JsonNode> read() {
+    public Optional<JsonNode> read() {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -35,7 +35,7 @@ record Checkpoint(Path file) {
                 cause);
     }
 
-    void write(JsonNode content) {
+    public void write(JsonNode content) {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.writeString(draft, content.toString());
@@ -45,7 +45,7 @@ record Checkpoint(Path file) {
         }
     }
 
-    void delete() {
+    public void delete() {
         if (!Files.exists(file)) {
             return; // a read-only file system refuses to delete even what it doesn't have
         }

@@ -12,7 +12,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /** Reads and writes gzip, and recognises other compressed files, so that they are not mistaken for text. */
-final class Compression {
+public final class Compression {
 
     private static final String SUFFIX = ".gz";
     private static final String GZIP_SIGNATURE = "1f8b";
@@ -29,7 +29,7 @@ final class Compression {
     private Compression() {}
 
     /** The file's content can't be unpacked. Reading it again would not help. */
-    static final class Unreadable extends IOException {
+    public static final class Unreadable extends IOException {
 
         Unreadable(String message) {
             super(message);
@@ -40,7 +40,7 @@ final class Compression {
         }
     }
 
-    static boolean isGzipName(String file) {
+    public static boolean isGzipName(String file) {
         return file.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
     }
 
@@ -52,7 +52,7 @@ final class Compression {
      * Compresses the bytes as one gzip member. A gzip file is a series of members (RFC 1952, section 2.2), so an export can
      * be cut off after any of them and resumed.
      */
-    static byte[] gzipMember(byte[] bytes) throws IOException {
+    public static byte[] gzipMember(byte[] bytes) throws IOException {
         ByteArrayOutputStream member = new ByteArrayOutputStream();
         try (OutputStream gzip = new GZIPOutputStream(member, 1 << 13)) {
             gzip.write(bytes);
@@ -61,7 +61,7 @@ final class Compression {
     }
 
     /** Consumes the first bytes of the stream. */
-    static boolean isGzip(InputStream in) throws IOException {
+    public static boolean isGzip(InputStream in) throws IOException {
         return HexFormat.of().formatHex(in.readNBytes(SIGNATURE_BYTES)).startsWith(GZIP_SIGNATURE);
     }
 
@@ -70,7 +70,7 @@ final class Compression {
      *
      * @throws Unreadable if they are those of another compressed format; the returned stream throws it for damaged gzip
      */
-    static InputStream unpacked(InputStream in) throws IOException {
+    public static InputStream unpacked(InputStream in) throws IOException {
         PushbackInputStream whole = new PushbackInputStream(in, SIGNATURE_BYTES);
         byte[] start = whole.readNBytes(SIGNATURE_BYTES);
         whole.unread(start);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the entries of a file one by one. */
-interface EntryReader {
+public interface EntryReader {
 
     /** Null at the end. Goes on behind what is malformed. */
     @Nullable

@@ -3,7 +3,7 @@ package io.throughline.cli.transfer;
 import io.throughline.mapstore.row.EntryEnd;
 
 /** Writes entries as text. */
-interface EntryWriter {
+public interface EntryWriter {
 
     /** What stands before the first entry; may be empty. */
     String header();

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an entry's expiry time as exports, databases and spreadsheets write it. A spelling that could mean two times is refused. */
-final class ExpiryText {
+public final class ExpiryText {
 
     /** The ways in which databases write NULL, and PostgreSQL's time that never comes. */
     private static final Set<String> NEVER = Set.of("", "NULL", "\\N", "INFINITY");
 
-    static final Pattern YEAR_FIRST = Pattern.compile("(?<year>\\d{4})[-/.](?<month>\\d\\d?)[-/.](?<day>\\d\\d?)"
+    public static final Pattern YEAR_FIRST = Pattern.compile("(?<year>\\d{4})[-/.](?<month>\\d\\d?)[-/.](?<day>\\d\\d?)"
             + "(?:(?:T| +)(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<fraction>\\d{1,9}))?)?"
             + " *(?<zone>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d(?::\\d\\d)?)?)?)?");
 
@@ -41,7 +41,7 @@ final class ExpiryText {
      * @param zone the zone of a time that names none
      * @throws IllegalArgumentException if the text is no time, or is ambiguous
      */
-    static Optional<Instant> parse(String text, @Nullable ZoneId zone) {
+    public static Optional<Instant> parse(String text, @Nullable ZoneId zone) {
         try {
             return isNever(text) ? Optional.empty() : Optional.of(instant(normalized(text), zone));
         } catch (DateTimeException e) {
@@ -54,7 +54,7 @@ final class ExpiryText {
         return text.isEmpty() || NEVER.contains(normalized(text));
     }
 
-    static String normalized(String text) {
+    public static String normalized(String text) {
         return SPACE.matcher(Spaces.strip(text)).replaceAll(" ").toUpperCase(Locale.ROOT);
     }
 
@@ -90,7 +90,7 @@ final class ExpiryText {
     }
 
     /** @param date a match of {@link #YEAR_FIRST} */
-    static LocalDateTime local(Matcher date) {
+    public static LocalDateTime local(Matcher date) {
         return LocalDateTime.of(
                 number(date, "year"),
                 number(date, "month"),
@@ -102,7 +102,7 @@ final class ExpiryText {
     }
 
     /** @param date a match of {@link #YEAR_FIRST} */
-    static OffsetDateTime withOffset(Matcher date, @Nullable ZoneId zone) {
+    public static OffsetDateTime withOffset(Matcher date, @Nullable ZoneId zone) {
         LocalDateTime local = local(date);
         ZoneId meant = date.group("zone") == null ? zone : ZoneId.of(date.group("zone"));
         if (meant == null) {

@@ -1,10 +1,7 @@
 package io.throughline.cli.transfer;
 
-import io.throughline.mapstore.row.KeyType;
-import io.throughline.mapstore.row.ValueType;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** How entries are written in a file. */
 public enum FileFormat {
@@ -22,14 +19,5 @@ public enum FileFormat {
         return name.equals("-") || name.endsWith(".ndjson") || name.endsWith(".jsonl")
                 ? Optional.of(NDJSON)
                 : Optional.empty();
-    }
-
-    /** @param say takes warnings about what is written */
-    EntryWriter writer(KeyType keys, ValueType values, TimeColumns times, Consumer<String> say) {
-        return switch (this) {
-            case NDJSON -> new NdjsonWriter(keys, values);
-            case CSV -> new FormulaWarning(new CsvWriter(times), say);
-            case SPREADSHEET -> new SpreadsheetWriter(times);
-        };
     }
 }

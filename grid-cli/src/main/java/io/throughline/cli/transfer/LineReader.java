@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Cuts a stream into lines and knows where each ends, in bytes, so that a file can be gone on with from there. Strict UTF-8.
  * Not thread-safe.
  */
-final class LineReader {
+public final class LineReader {
 
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int BYTE_ORDER_MARK = 0xFEFF;
@@ -34,7 +34,7 @@ final class LineReader {
      * @param position of the stream's first byte in the file
      * @param line of that byte, from 1
      */
-    LineReader(InputStream in, long position, long line, LineLimit limit) {
+    public LineReader(InputStream in, long position, long line, LineLimit limit) {
         this.in = in;
         this.limit = limit;
         this.position = position;
@@ -47,20 +47,20 @@ final class LineReader {
      * @param terminator {@code "\n"}, {@code "\r\n"}, {@code "\r"}, or empty at the end of the file
      * @param hidesOpenQuote whether the line is too long to be kept, and has an odd number of quotes
      */
-    record Line(long number, String text, String flaw, String terminator, long end, boolean hidesOpenQuote) {
+    public record Line(long number, String text, String flaw, String terminator, long end, boolean hidesOpenQuote) {
 
-        boolean isBlank() {
+        public boolean isBlank() {
             return flaw.isEmpty() && Spaces.strip(text).isEmpty();
         }
     }
 
-    int longestBytes() {
+    public int longestBytes() {
         return limit.longestBytes();
     }
 
     /** Null at the end. */
     @Nullable
-    Line read() throws IOException {
+    public Line read() throws IOException {
         Line next = peek();
         ahead = null;
         return next;
@@ -68,7 +68,7 @@ final class LineReader {
 
     /** What is read next. */
     @Nullable
-    Line peek() throws IOException {
+    public Line peek() throws IOException {
         if (ahead == null) {
             ahead = cut();
         }

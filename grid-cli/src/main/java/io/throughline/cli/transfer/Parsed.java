@@ -22,7 +22,7 @@ public sealed interface Parsed {
             long line, long end, long nextLine, String key, String value, boolean anyKey, boolean anyValue, Times times)
             implements Parsed {
 
-        Entry(long line, long end, long nextLine, String key, String value) {
+        public Entry(long line, long end, long nextLine, String key, String value) {
             this(line, end, nextLine, key, value, false, false, Times.NONE);
         }
     }
@@ -30,13 +30,13 @@ public sealed interface Parsed {
     /** An entry's times as the file has them. A time that it lacks is empty. */
     record Times(String expiresAt, String maxIdle, String ttlEnd) {
 
-        static final Times NONE = new Times("", "", "");
+        public static final Times NONE = new Times("", "", "");
 
-        boolean hasMaxIdle() {
+        public boolean hasMaxIdle() {
             return !ExpiryText.isNever(maxIdle) && !maxIdle.equals("0");
         }
 
-        boolean arePermanent() {
+        public boolean arePermanent() {
             return ExpiryText.isNever(expiresAt) && !hasMaxIdle() && ExpiryText.isNever(ttlEnd);
         }
     }

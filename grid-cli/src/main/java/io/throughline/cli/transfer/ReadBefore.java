@@ -10,7 +10,7 @@ import java.util.HexFormat;
  * The digest of everything in a file before a place that only moves on, so that each byte is read for it once, whatever the
  * file's size. Not thread-safe.
  */
-final class ReadBefore implements AutoCloseable {
+public final class ReadBefore implements AutoCloseable {
 
     private final InputStream in;
     private final MessageDigest digest = sha256();
@@ -19,12 +19,12 @@ final class ReadBefore implements AutoCloseable {
     private byte last = '\n';
 
     /** @param in stands at the file's start */
-    ReadBefore(InputStream in) {
+    public ReadBefore(InputStream in) {
         this.in = in;
     }
 
     /** @param place in bytes, not before the last one that was asked for */
-    String digest(long place) throws IOException {
+    public String digest(long place) throws IOException {
         int read = 0;
         while (offset < place && read >= 0) {
             read = in.read(buffer, 0, (int) Math.min(buffer.length, place - offset));
@@ -42,7 +42,7 @@ final class ReadBefore implements AutoCloseable {
     }
 
     /** Whether the last place is there and a line ends before it. */
-    boolean isBeginOfLine(long place) {
+    public boolean isBeginOfLine(long place) {
         return offset == place && last == '\n';
     }
 

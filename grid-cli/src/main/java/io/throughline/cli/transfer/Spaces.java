@@ -1,14 +1,14 @@
 package io.throughline.cli.transfer;
 
 /** Spaces of every kind: spreadsheets and web pages leave no-break ones, which look like any other. */
-final class Spaces {
+public final class Spaces {
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final char ZERO_WIDTH_SPACE = '\u200B';
 
     private Spaces() {}
 
-    static boolean isSpace(char character) {
+    public static boolean isSpace(char character) {
         return Character.isWhitespace(character)
                 || Character.isSpaceChar(character)
                 || character == BYTE_ORDER_MARK
@@ -16,11 +16,11 @@ final class Spaces {
     }
 
     /** The text without those around it. */
-    static String strip(String text) {
+    public static String strip(String text) {
         return strip(text, true, true);
     }
 
-    static String strip(String text, boolean before, boolean behind) {
+    public static String strip(String text, boolean before, boolean behind) {
         int from = 0;
         int to = text.length();
         while (before && from < to && isSpace(text.charAt(from))) {

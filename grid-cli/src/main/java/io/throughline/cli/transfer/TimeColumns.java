@@ -8,13 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The columns that follow the key and the value in a CSV export. */
-enum TimeColumns {
+public enum TimeColumns {
     NONE(0),
     EXPIRY(1),
     WITH_MAX_IDLE(3);
 
-    static final String MAX_IDLE = "max_idle_millis";
-    static final String TTL_END = "ttl_ends_at";
+    public static final String EXPIRES_AT = "expires_at";
+    public static final String MAX_IDLE = "max_idle_millis";
+    public static final String TTL_END = "ttl_ends_at";
 
     private final int count;
 
@@ -22,7 +23,7 @@ enum TimeColumns {
         this.count = count;
     }
 
-    static TimeColumns of(Table table) {
+    public static TimeColumns of(Table table) {
         if (table.has(Table.Trait.PLAIN)) {
             return WITH_MAX_IDLE;
         }
@@ -30,15 +31,15 @@ enum TimeColumns {
     }
 
     /** Returns each name after the prefix. */
-    String names(String prefix) {
-        return Stream.of(CsvOptions.EXPIRES_AT, MAX_IDLE, TTL_END)
+    public String names(String prefix) {
+        return Stream.of(EXPIRES_AT, MAX_IDLE, TTL_END)
                 .limit(count)
                 .map(name -> prefix + name)
                 .collect(Collectors.joining());
     }
 
     /** Returns each cell after a comma. The cell of a time that the entry lacks is empty. */
-    String cells(EntryEnd end, UnaryOperator<String> quote) {
+    public String cells(EntryEnd end, UnaryOperator<String> quote) {
         if (count == 0) {
             return "";
         }

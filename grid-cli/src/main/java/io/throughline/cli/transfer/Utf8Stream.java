@@ -16,7 +16,7 @@ import java.util.Optional;
  * Text of another encoding as UTF-8, so that lines and places in a file are told in one way only. What is no text in that
  * encoding becomes a byte that is none in UTF-8 either: {@link LineReader} then names its line. Not thread-safe.
  */
-final class Utf8Stream extends InputStream {
+public final class Utf8Stream extends InputStream {
 
     static final byte NEVER_IN_UTF_8 = (byte) 0xFF;
 
@@ -37,7 +37,7 @@ final class Utf8Stream extends InputStream {
      * @param given what the user says; else the mark at the file's start tells it, or the zeros beside each ASCII character of
      *     UTF-16, or it is UTF-8
      */
-    static InputStream of(InputStream in, Optional<Charset> given) throws IOException {
+    public static InputStream of(InputStream in, Optional<Charset> given) throws IOException {
         PushbackInputStream again = new PushbackInputStream(in, 4);
         byte[] start = again.readNBytes(4);
         again.unread(start);

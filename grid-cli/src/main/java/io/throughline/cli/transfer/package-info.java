@@ -1,4 +1,4 @@
-/** Import and export: files of keys and values, read, written, and gone on with. */
+/** What imports, exports and their file formats share: lines, entries, compression and checkpoints. */
 @NullMarked
 package io.throughline.cli.transfer;
 

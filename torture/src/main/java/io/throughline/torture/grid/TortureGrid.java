@@ -55,7 +55,7 @@ public final class TortureGrid implements AutoCloseable {
         this.shards = new CopyOnWriteArrayList<>(config().shards());
         this.disks = disks;
         this.failovers = local.shards().watch();
-        this.watch = new GridWatch(local, progress);
+        this.watch = local.watch(progress);
     }
 
     /**

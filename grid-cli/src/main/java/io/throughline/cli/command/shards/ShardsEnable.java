@@ -1,0 +1,50 @@
+package io.throughline.cli.command.shards;
+
+import io.throughline.admin.ShardChanges;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.member.init.ShardsText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "enable",
+        description = {
+            "Lets partitions move between shards from now on. This cannot be undone.",
+            "Upgrade all members, resilient clients and commands first, because the grid then refuses those of earlier releases."
+        },
+        footer = {"  ./grid shards enable --dry-run    show what must be upgraded first", "  ./grid shards enable"})
+final class ShardsEnable implements Callable<Integer> {
+
+    @Mixin
+    private ShardsDialogue dialogue = new ShardsDialogue();
+
+    @Mixin
+    private PreparationOptions preparation = new PreparationOptions();
+
+    @Override
+    public Integer call() {
+        return dialogue.run(this::plan);
+    }
+
+    private ShardsChange plan(ShardsSite site, GridConfig config) throws IOException {
+        ShardChanges.Plan plan = new ShardChanges(config, preparation.administrators(site, dialogue.screen()))
+                .enable(preparation.subscribersReady());
+        List<String> steps = new ArrayList<>(plan.steps());
+        if (site.files().needs(ShardsText::withResharding)) {
+            steps.add("Write 'resharding: true' into " + config.file()
+                    + ". Add that line to all other copies of the file.");
+        }
+        return ShardsChange.withoutRows(
+                steps,
+                plan.obstacles(),
+                () -> {
+                    site.files().edit(ShardsText::withResharding, null);
+                    return plan.apply();
+                },
+                "Partitions can move. './grid shards add NAME' adds a shard.");
+    }
+}

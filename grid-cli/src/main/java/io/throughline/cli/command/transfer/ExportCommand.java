@@ -1,0 +1,152 @@
+package io.throughline.cli.command.transfer;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.cli.CommandFailed;
+import io.throughline.cli.ExitCode;
+import io.throughline.cli.GridAccessOptions;
+import io.throughline.cli.JsonOption;
+import io.throughline.cli.RunningGrid;
+import io.throughline.cli.command.status.MapList;
+import io.throughline.cli.shards.ShardWarnings;
+import io.throughline.cli.sizing.ByteCount;
+import io.throughline.cli.terminal.ProgressLine;
+import io.throughline.cli.terminal.Screen;
+import io.throughline.cli.transfer.FileFormat;
+import io.throughline.cli.transfer.exporting.ExportJob;
+import io.throughline.mapstore.config.Right;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "export",
+        description = {
+            "Writes all entries of a map to a file that 'import' can read.",
+            "It reads the shards directly, one key range at a time, so the file is not a snapshot of one"
+                    + " moment. A file name that ends in .gz selects gzip.",
+            "CSV keeps every value exactly. To open the file in a spreadsheet, use --format spreadsheet,"
+                    + " which marks each cell as text.",
+            "A map with the format any is exported as NDJSON, together with the grid's Compact schemas. The export stops at a damaged row,"
+                    + " and names its key.",
+            "In a map with entry-ttl: row, each entry has its expiry time, and expired entries are left out.",
+            "To resume an interrupted export, run the same command again. It keeps a checkpoint file next"
+                    + " to the output."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  ./grid export --list",
+            "  ./grid export kv kv.ndjson",
+            "  ./grid export documents documents.csv",
+            "  ./grid export kv kv.ndjson.gz",
+            "  ./grid export kv for-excel.csv --format spreadsheet"
+        })
+public final class ExportCommand implements Callable<Integer> {
+
+    @Mixin
+    private GridAccessOptions grid = new GridAccessOptions();
+
+    @Mixin
+    private JsonOption json = new JsonOption();
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "MAP",
+            description = "The name of the map, such as kv, documents or blobs.")
+    private String map = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to write, or '-' for standard output.")
+    private Path file = Path.of("-");
+
+    @Option(
+            names = "--format",
+            description = "The file's format: ${COMPLETION-CANDIDATES}. Default: chosen by the file's"
+                    + " extension, and NDJSON for '-'.")
+    private @Nullable FileFormat format;
+
+    @Option(
+            names = "--ranges",
+            paramLabel = "N",
+            defaultValue = "2",
+            description = "How many key ranges of each shard to read in parallel. Default: ${DEFAULT-VALUE}")
+    private int ranges;
+
+    @Option(
+            names = "--restart",
+            description = "Ignore the checkpoint, start from the beginning, and replace an existing file.")
+    private boolean restart;
+
+    @Option(names = "--list", description = "Print the name of each map that exists, and export nothing.")
+    private boolean list;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public Integer call() {
+        Screen screen = Screen.of(spec.commandLine());
+        if (spec.commandLine().getParseResult().matchedPositionals().size() != (list ? 0 : 2)) {
+            throw new ParameterException(spec.commandLine(), "Give either MAP and FILE, or --list to see the maps.");
+        }
+        if (list) {
+            RunningGrid running = grid.running();
+            running.require(Right.READ, running.config().patterns().declarations());
+            ShardWarnings.ofUndeclaredTables(running.config()).ifPresent(screen::sayRaw);
+            MapList.print(running, screen, json);
+            return ExitCode.DONE.status();
+        }
+        FileFormat wanted = Transfers.format(format, file, spec);
+        if (ranges < 1) {
+            throw new CommandFailed(ExitCode.USAGE, "--ranges must be 1 or more.");
+        }
+        RunningGrid running = grid.running();
+        running.require(Right.READ, List.of(running.declared(map)));
+        ShardWarnings.ofInterceptors(running.config(), running.map(map)).ifPresent(screen::sayRaw);
+        ExportJob job = new ExportJob(
+                file,
+                running.config(),
+                MapList.existing(running, map),
+                new ExportJob.Options(wanted, ranges, restart),
+                screen::sayRaw,
+                ProgressLine.onStandardError());
+        if (Transfers.isStandard(file)) {
+            screen.sayRaw(text(job.toStream(new FileOutputStream(FileDescriptor.out))));
+        } else if (json.wanted()) {
+            ExportJob.Report report = job.toFile();
+            json.print(new ObjectMapper()
+                    .createObjectNode()
+                    .put("map", map)
+                    .put("entries", report.entries())
+                    .put("bytes", report.bytes())
+                    .put("seconds", report.seconds()));
+        } else {
+            screen.print(text(job.toFile()));
+        }
+        return ExitCode.DONE.status();
+    }
+
+    private static String text(ExportJob.Report report) {
+        return String.format(
+                Locale.ROOT,
+                "%,d entries, %s in %.1f s",
+                report.entries(),
+                new ByteCount(report.bytes()),
+                report.seconds());
+    }
+}

@@ -1,0 +1,217 @@
+package io.throughline.cli.transfer.csv;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.cli.shards.SqlType;
+import io.throughline.cli.transfer.Excerpt;
+import io.throughline.cli.transfer.JsonText;
+import io.throughline.cli.transfer.Spaces;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.Kind;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Makes a JSON document of each row of a CSV file that has one column for each field. Not thread-safe. */
+final class CsvColumns {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final ColumnOptions options;
+    private final CellText cells;
+    private final boolean mayBeExport;
+
+    /** By their places in the header. */
+    private final Map<Integer, Column> written = new LinkedHashMap<>();
+
+    private final List<Integer> unnamed = new ArrayList<>();
+    private final List<String> leftOut = new ArrayList<>();
+    private boolean saidColumns;
+    private boolean saidJsonNull;
+
+    /**
+     * @param key the place of the keys' column
+     * @param likePostgres as in {@link NumberText}
+     * @throws IllegalArgumentException if a name has no column, or two have the same
+     */
+    CsvColumns(List<CsvField> names, int key, ColumnOptions options, boolean likePostgres) {
+        Spellings spellings = options.spellings();
+        this.options = options;
+        this.cells = new CellText(
+                new NumberText(spellings.decimalMark(), likePostgres),
+                new TimeText(spellings.dateOrder(), spellings.zone()));
+        this.mayBeExport = names.size() == 2 && isSame(names.get(1).text(), "value");
+        for (int place = 0; place < names.size(); place++) {
+            add(place, names.get(place).text(), place == key);
+        }
+        Set<String> fields = new HashSet<>();
+        for (Column column : written.values()) {
+            if (!fields.add(column.field())) {
+                throw new IllegalArgumentException(
+                        "two columns stand for '" + Excerpt.of(column.name()) + "'; rename or remove one of them");
+            }
+        }
+        for (String typed : options.types().keySet()) {
+            if (fields.stream().noneMatch(field -> isSame(field, typed))) {
+                throw new IllegalArgumentException("the header has no column '" + typed + "'; correct --column-type");
+            }
+        }
+    }
+
+    private void add(int place, String name, boolean isKey) {
+        TableShape table = options.table();
+        String stripped = Spaces.strip(name);
+        Optional<String> whyIgnored = whyIgnored(name);
+        if (stripped.isEmpty()) {
+            unnamed.add(place);
+        } else if (whyIgnored.isPresent()) {
+            leftOut.add(Excerpt.of(stripped) + " (" + whyIgnored.get() + ")");
+        } else if (table == null) {
+            written.put(place, new Column(stripped, stripped, kindOf(name), false, false, true));
+        } else {
+            Optional<Column> found = find(table, name);
+            if (isKey && found.orElse(table.key()).equals(table.key())) {
+                return;
+            }
+            Column column = found.orElseThrow(() -> noColumn(table, stripped));
+            // The members check that a second column of keys agrees with the first.
+            if (column.writable() || column.equals(table.key())) {
+                written.put(place, column);
+            } else {
+                leftOut.add(Excerpt.of(stripped) + " (read only)");
+            }
+        }
+    }
+
+    /** A name that a column of the table has exactly is ignored only if it was given exactly. */
+    private Optional<String> whyIgnored(String name) {
+        TableShape table = options.table();
+        boolean exact = table != null && !matching(table, name, String::equals).isEmpty();
+        return options.ignored().entrySet().stream()
+                .filter(ignored -> ignored.getKey().equals(name) || (!exact && isSame(ignored.getKey(), name)))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    private Kind kindOf(String name) {
+        return options.types().entrySet().stream()
+                .filter(type -> isSame(type.getKey(), name))
+                .map(type -> type.getValue().kind)
+                .findFirst()
+                .orElse(Kind.TEXT);
+    }
+
+    /** Finds a column by its name or its field: exactly, or else apart from capitals and outer spaces. */
+    static Optional<Column> find(TableShape table, String name) {
+        List<Column> found = matching(table, name, String::equals);
+        if (found.isEmpty()) {
+            found = matching(table, name, CsvColumns::isSame);
+        }
+        if (found.size() > 1) {
+            throw new IllegalArgumentException("'" + Excerpt.of(name) + "' may mean the columns "
+                    + found.stream().map(Column::quotedName).collect(Collectors.joining(" and "))
+                    + "; give it a name that only one of them has");
+        }
+        return found.stream().findFirst();
+    }
+
+    private static List<Column> matching(TableShape table, String name, BiPredicate<String, String> same) {
+        return table.columns().stream()
+                .filter(column -> same.test(column.name(), name) || same.test(column.field(), name))
+                .toList();
+    }
+
+    private static boolean isSame(String one, String other) {
+        return Spaces.strip(one).equalsIgnoreCase(Spaces.strip(other));
+    }
+
+    static String names(TableShape table) {
+        return Excerpt.of(table.columns().stream().map(Column::name).collect(Collectors.joining(", ")));
+    }
+
+    private static IllegalArgumentException noColumn(TableShape table, String name) {
+        return new IllegalArgumentException("'" + Excerpt.of(name) + "' is no column of " + table.name()
+                + ", which has " + names(table)
+                + "; rename it, or leave it out with --ignore-column");
+    }
+
+    /**
+     * @param row as many cells as the header has, without padding
+     * @param say takes what a user should know of the file
+     * @throws IllegalArgumentException if a cell does not fit its column
+     */
+    String document(List<CsvField> row, Consumer<String> say) {
+        sayColumns(say);
+        refuseExport(row);
+        for (int place : unnamed) {
+            if (!Spaces.strip(row.get(place).text()).isEmpty()) {
+                throw new IllegalArgumentException("column " + (place + 1) + " has '"
+                        + Excerpt.of(row.get(place).text()) + "', but no name; name it in the header");
+            }
+        }
+        StringJoiner document = new StringJoiner(",", "{", "}");
+        written.forEach((place, column) -> {
+            SqlType type = options.sqlTypes().getOrDefault(column.name(), SqlType.of(column));
+            document.add(JsonText.quoted(column.field()) + ":" + cells.json(column, type, row.get(place)));
+            sayJsonNull(column, row.get(place), say);
+        });
+        return document.toString();
+    }
+
+    /** A table with the columns key and value has the header of an export, whose value is the whole row. */
+    private void refuseExport(List<CsvField> row) {
+        TableShape table = options.table();
+        if (table != null
+                && mayBeExport
+                && !options.always()
+                && isRow(table, row.get(1).text())) {
+            throw new IllegalArgumentException("the value looks like a whole row, as an export writes it. Pass"
+                    + " --value-column value if it is one, or --all-columns if it belongs in the column 'value'");
+        }
+    }
+
+    private static boolean isRow(TableShape table, String text) {
+        try {
+            JsonNode value = text.startsWith("{") ? JSON.readTree(text) : JSON.nullNode();
+            return table.columns().stream().allMatch(column -> value.has(column.field()));
+        } catch (JsonProcessingException noJson) {
+            return false;
+        }
+    }
+
+    private void sayColumns(Consumer<String> say) {
+        if (saidColumns) {
+            return;
+        }
+        saidColumns = true;
+        if (options.table() == null && options.types().isEmpty()) {
+            say.accept("Each row becomes a JSON document whose fields are strings. --column-type gives a column another"
+                    + " type, as in --column-type price=number");
+        }
+        if (!leftOut.isEmpty()) {
+            say.accept("These columns are not imported: " + String.join(", ", leftOut));
+        }
+    }
+
+    /** json_populate_record has no way to write JSON's null into a column. */
+    private void sayJsonNull(Column column, CsvField cell, Consumer<String> say) {
+        if (!saidJsonNull
+                && column.kind() == Kind.JSON
+                && options.table() != null
+                && Spaces.strip(cell.text()).equals(CellText.NULL)) {
+            say.accept(
+                    "The column '" + column.name() + "' has JSON's null. It is stored as SQL's NULL, in all columns");
+            saidJsonNull = true;
+        }
+    }
+}

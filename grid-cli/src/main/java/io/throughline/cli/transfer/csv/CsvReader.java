@@ -1,0 +1,254 @@
+package io.throughline.cli.transfer.csv;
+
+import io.throughline.cli.transfer.EntryReader;
+import io.throughline.cli.transfer.Excerpt;
+import io.throughline.cli.transfer.LineReader;
+import io.throughline.cli.transfer.LineReader.Line;
+import io.throughline.cli.transfer.Parsed;
+import io.throughline.cli.transfer.Spaces;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * CSV as in RFC 4180 and as spreadsheets and databases save it, below a header that names the columns. A quoted field may go
+ * over several lines; an entry's line is the one on which it begins.
+ */
+public final class CsvReader implements EntryReader {
+
+    private static final String MAY_BE_ESCAPED =
+            "has a backslash, which may stand for itself or begin an escape: give --escapes if PostgreSQL's COPY"
+                    + " wrote the file as text (\\n is a line break then, \\N is NULL), else --no-escapes";
+
+    private final LineReader lines;
+    private final CsvHeader header;
+    private final boolean skipNull;
+    private final Consumer<String> say;
+    private final BitSet saidLeftOut = new BitSet();
+    private boolean saidNull;
+    private boolean saidQuotes;
+    private boolean saidSpaces;
+
+    /** @param say takes what a user should know of the file */
+    public CsvReader(LineReader lines, CsvHeader header, boolean skipNull, Consumer<String> say) {
+        this.lines = lines;
+        this.header = header;
+        this.skipNull = skipNull;
+        this.say = say;
+    }
+
+    @Override
+    public @Nullable Parsed read() throws IOException {
+        for (Line first = lines.read(); first != null; first = lines.read()) {
+            Parsed parsed = record(first);
+            if (parsed != null) {
+                return parsed;
+            }
+        }
+        return null;
+    }
+
+    /** Null if it holds no entry. */
+    private @Nullable Parsed record(Line first) throws IOException {
+        if (first.hidesOpenQuote() && !Boolean.TRUE.equals(header.escapes())) {
+            return withoutEnd(first, first, "has a quote that is not closed, and is " + first.flaw());
+        }
+        CsvFields fields = header.split(first.text());
+        if (fields.quoteIsOpen()) {
+            return overSeveralLines(first);
+        }
+        return first.flaw().isEmpty() ? entry(first, first, fields) : malformed(first, first, first.flaw());
+    }
+
+    /**
+     * If the quotes of such a record are wrong, its lines may be rows that a stray quote has swallowed, or parts of one value.
+     * Skipping them could lose rows uncounted, and reading them as rows could overwrite keys with parts of a value.
+     */
+    private @Nullable Parsed overSeveralLines(Line first) throws IOException {
+        StringBuilder text = new StringBuilder(first.text());
+        String flaw = first.flaw();
+        boolean severalLines = false;
+        boolean open = true;
+        Line last = first;
+        while (open) {
+            Line more = lines.read();
+            if (more == null) {
+                break;
+            }
+            if (first.text().length() + more.end() - first.end() > lines.longestBytes()) {
+                return withoutEnd(
+                        first,
+                        more,
+                        "has a quote that is not closed within the limit of " + lines.longestBytes()
+                                + " bytes (up to line " + more.number() + ")");
+            }
+            if (flaw.isEmpty() && !more.flaw().isEmpty()) {
+                flaw = "line " + more.number() + " is " + more.flaw();
+            }
+            text.append(last.terminator()).append(more.text());
+            severalLines |= !more.isBlank();
+            open = header.split("\"" + more.text()).quoteIsOpen();
+            last = more;
+        }
+        CsvFields fields = header.split(text);
+        if (!fields.complete() && severalLines) {
+            return withoutEnd(first, last, fields.problem() + extent(first, last) + escapesHint());
+        }
+        return flaw.isEmpty() ? entry(first, last, fields) : malformed(first, last, flaw);
+    }
+
+    private @Nullable Parsed entry(Line first, Line last, CsvFields record) {
+        if (!record.complete()) {
+            return malformed(first, last, record.problem() + extent(first, last) + escapesHint());
+        }
+        boolean exported = header.mayBeExported(record.fields());
+        if (record.areBlank() && !exported) {
+            return null;
+        }
+        int count = record.fields().size();
+        if (count != header.names().size()) {
+            return malformed(
+                    first,
+                    last,
+                    count + " fields, but the header has " + header.names().size() + extent(first, last));
+        }
+        if (header.isRepeatedBy(record.fields()) && exported) {
+            say.accept("line " + first.number() + ": read as the key 'key' with the value 'value', as the first release"
+                    + " exported that entry. If it is the header of a second file, remove the key 'key' from the map");
+        } else if (header.isRepeatedBy(record.fields())) {
+            return malformed(
+                    first,
+                    last,
+                    "the header comes again; remove it, or put quotes around its key alone if it is an entry");
+        }
+        CsvField key = record.fields().get(header.key());
+        String keyText = header.padding().key(key);
+        if (key.hasOuterSpace() && exported) {
+            saySpaces(first, key);
+        } else if (key.hasOuterSpace() && keyText.equals(key.text())) {
+            return malformed(
+                    first,
+                    last,
+                    "the key '" + Excerpt.of(key.text())
+                            + "' begins or ends with a space; remove it, or quote the key if it belongs to it");
+        }
+        CsvColumns columns = header.columns();
+        if (columns != null) {
+            return row(first, last, record.fields(), keyText, columns);
+        }
+        sayLeftOut(record.fields());
+        CsvField value = record.fields().get(header.value());
+        String valueText = header.padding().value(value, header.names().get(header.value()));
+        if (header.mayHaveEscapes() && (CsvFields.mayBeEscaped(keyText) || CsvFields.mayBeEscaped(valueText))) {
+            return malformed(first, last, MAY_BE_ESCAPED);
+        }
+        if (valueText.isEmpty() && !value.quoted()) {
+            if (skipNull) {
+                return null;
+            }
+            sayNull(first);
+        }
+        if (header.mayHaveEscapes() && (key.needsNoQuotes() || value.needsNoQuotes())) {
+            sayQuotes(first);
+        }
+        return new Parsed.Entry(
+                first.number(),
+                last.end(),
+                last.number() + 1,
+                header.content(keyText),
+                header.content(valueText),
+                false,
+                false,
+                header.times(record.fields()));
+    }
+
+    /** Reads a row whose columns together make the value. */
+    private Parsed row(Line first, Line last, List<CsvField> fields, String key, CsvColumns columns) {
+        if (fields.get(header.key()).isBlank()) {
+            return malformed(first, last, "the key is empty; every row needs one");
+        }
+        if (header.mayHaveEscapes() && fields.stream().map(CsvField::text).anyMatch(CsvFields::mayBeEscaped)) {
+            return malformed(first, last, MAY_BE_ESCAPED);
+        }
+        if (header.mayHaveEscapes() && fields.stream().anyMatch(CsvField::needsNoQuotes)) {
+            sayQuotes(first);
+        }
+        List<CsvField> cells = new ArrayList<>();
+        for (int place = 0; place < fields.size(); place++) {
+            CsvField field = fields.get(place);
+            cells.add(new CsvField(header.padding().value(field, header.names().get(place)), field.quoted()));
+        }
+        try {
+            String document = columns.document(cells, say);
+            return new Parsed.Entry(
+                    first.number(), last.end(), last.number() + 1, key, document, false, false, header.times(fields));
+        } catch (IllegalArgumentException e) {
+            return malformed(first, last, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String extent(Line first, Line last) {
+        return first.number() == last.number() ? "" : " (up to line " + last.number() + ")";
+    }
+
+    private String escapesHint() {
+        return header.mayHaveEscapes() ? "; --escapes if PostgreSQL's COPY wrote the file as text" : "";
+    }
+
+    /** Spreadsheets save empty columns without a name, so such a column is named only when it has a value. */
+    private void sayLeftOut(List<CsvField> row) {
+        List<String> leftOut = new ArrayList<>();
+        for (int place = 0; place < row.size(); place++) {
+            if (place == header.key() || place == header.value() || header.isTime(place) || saidLeftOut.get(place)) {
+                continue;
+            }
+            String name = Spaces.strip(header.names().get(place).text());
+            if (!name.isEmpty() || !row.get(place).isBlank()) {
+                leftOut.add(name.isEmpty() ? "column " + (place + 1) : Excerpt.of(name));
+                saidLeftOut.set(place);
+            }
+        }
+        if (!leftOut.isEmpty()) {
+            say.accept("These columns are not imported: " + String.join(", ", leftOut) + ". The column '"
+                    + Excerpt.of(header.names().get(header.value()).text()) + "' is the whole value. In a JSON map,"
+                    + " --key-column with --all-columns makes a document of all columns");
+        }
+    }
+
+    private void saySpaces(Line line, CsvField key) {
+        if (!saidSpaces) {
+            say.accept("line " + line.number() + ": the key '" + Excerpt.of(key.text()) + "' begins or ends with a"
+                    + " space. Such spaces are kept, here and below, because the file has the header of an export");
+            saidSpaces = true;
+        }
+    }
+
+    private void sayNull(Line line) {
+        if (!saidNull) {
+            say.accept(
+                    "line " + line.number() + ": no value, not even \"\", is read as empty text, here and below. If it"
+                            + " means NULL, as in files of PostgreSQL's, --skip-null leaves such entries out");
+            saidNull = true;
+        }
+    }
+
+    private void sayQuotes(Line line) {
+        if (!saidQuotes) {
+            say.accept("line " + line.number()
+                    + ": quotes around a field are read as CSV's, here and below. If PostgreSQL's"
+                    + " COPY wrote the file as text they are the field's own, and --escapes keeps them");
+            saidQuotes = true;
+        }
+    }
+
+    private static Parsed malformed(Line first, Line last, String reason) {
+        return new Parsed.Malformed(first.number(), last.end(), last.number() + 1, reason, true);
+    }
+
+    private static Parsed withoutEnd(Line first, Line last, String reason) {
+        return new Parsed.Malformed(first.number(), last.end(), last.number() + 1, reason, false);
+    }
+}

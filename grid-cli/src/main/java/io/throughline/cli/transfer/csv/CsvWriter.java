@@ -1,0 +1,33 @@
+package io.throughline.cli.transfer.csv;
+
+import io.throughline.cli.transfer.EntryWriter;
+import io.throughline.cli.transfer.Spaces;
+import io.throughline.cli.transfer.TimeColumns;
+import io.throughline.mapstore.row.EntryEnd;
+
+/** What {@link CsvReader} reads: RFC 4180 with lines that end in {@code \n}. */
+public record CsvWriter(TimeColumns times) implements EntryWriter {
+
+    static final String HEADER = "key,value\n";
+
+    @Override
+    public String header() {
+        return times == TimeColumns.NONE ? HEADER : "key,value" + times.names(",") + "\n";
+    }
+
+    @Override
+    public String entry(String key, String value, EntryEnd end) {
+        String line = field(key) + "," + field(value) + times.cells(end, text -> text) + "\n";
+        return line.equals(HEADER) ? "\"" + key + "\"," + value + "\n" : line;
+    }
+
+    private static String field(String text) {
+        boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
+        boolean outerSpace = !Spaces.strip(text).equals(text);
+        return plain && !text.isEmpty() && !outerSpace ? text : quoted(text);
+    }
+
+    static String quoted(String text) {
+        return "\"" + text.replace("\"", "\"\"") + "\"";
+    }
+}

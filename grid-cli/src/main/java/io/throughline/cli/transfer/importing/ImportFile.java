@@ -1,0 +1,108 @@
+package io.throughline.cli.transfer.importing;
+
+import io.throughline.cli.transfer.Compression;
+import io.throughline.cli.transfer.EntryReader;
+import io.throughline.cli.transfer.FileFormat;
+import io.throughline.cli.transfer.LineLimit;
+import io.throughline.cli.transfer.LineReader;
+import io.throughline.cli.transfer.Utf8Stream;
+import io.throughline.cli.transfer.csv.CsvHeader;
+import io.throughline.cli.transfer.csv.CsvOptions;
+import io.throughline.cli.transfer.csv.CsvReader;
+import io.throughline.cli.transfer.ndjson.NdjsonReader;
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file of entries, opened at its start or further on. Places in it are told in bytes of UTF-8, whatever its encoding
+ * and compression.
+ *
+ * @param file {@code -} for standard input
+ * @param encoding null where the file's first bytes tell it
+ */
+public record ImportFile(
+        Path file,
+        FileFormat format,
+        @Nullable Charset encoding,
+        EntryDecoder decoder,
+        CsvOptions csv,
+        LineLimit limit) {
+
+    private boolean isStandardInput() {
+        return file.toString().equals("-");
+    }
+
+    /** Also pipes, such as {@code <(zcat …)}: whoever opened one a second time would take from the first reader. */
+    boolean isReadOnce() {
+        return isStandardInput() || !Files.isRegularFile(file);
+    }
+
+    /**
+     * Returns the size of the content, or 0 where it isn't known. A gzip file is read to its end for this, which also
+     * verifies its checksums before any damaged entry can be written.
+     */
+    long verifiedSize() throws IOException {
+        if (isReadOnce()) {
+            return 0;
+        }
+        try (InputStream start = Files.newInputStream(file)) {
+            if (!Compression.isGzip(start)) {
+                return Files.size(file);
+            }
+        }
+        try (InputStream content = open()) {
+            return content.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    /** To be closed by the caller. */
+    InputStream open() throws IOException {
+        // Of a pipe, the stream of Files would ask for the place, and fail.
+        InputStream bytes = isStandardInput() ? System.in : new BufferedInputStream(new FileInputStream(file.toFile()));
+        try {
+            return Utf8Stream.of(Compression.unpacked(bytes), Optional.ofNullable(encoding));
+        } catch (IOException e) {
+            bytes.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Goes on at a position; the stream stands at the file's start.
+     *
+     * @param say takes what a user should know of the file
+     * @throws IllegalArgumentException if the header of a CSV file can't be read or doesn't have the columns
+     */
+    public EntryReader reader(InputStream in, Position from, Consumer<String> say) throws IOException {
+        return switch (format) {
+            case NDJSON -> new NdjsonReader(goOn(in, from), decoder.fileKeys(), decoder.fileValues());
+            case CSV, SPREADSHEET -> csv(in, from, say);
+        };
+    }
+
+    private EntryReader csv(InputStream in, Position from, Consumer<String> say) throws IOException {
+        if (from.offset() == 0) {
+            LineReader lines = new LineReader(in, 0, 1, limit);
+            return new CsvReader(lines, CsvHeader.read(lines, csv), csv.skipNull(), say);
+        }
+        CsvHeader header;
+        try (InputStream again = open()) {
+            header = CsvHeader.read(new LineReader(again, 0, 1, limit), csv);
+        }
+        return new CsvReader(goOn(in, from), header, csv.skipNull(), say);
+    }
+
+    private LineReader goOn(InputStream in, Position from) throws IOException {
+        in.skipNBytes(from.offset());
+        return new LineReader(in, from.offset(), from.line(), limit);
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.throughline.cli.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.throughline.cli.command.secure;
+
+import org.jspecify.annotations.NullMarked;

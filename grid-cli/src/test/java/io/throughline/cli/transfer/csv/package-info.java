@@ -1,0 +1,4 @@
+@NullMarked
+package io.throughline.cli.transfer.csv;
+
+import org.jspecify.annotations.NullMarked;

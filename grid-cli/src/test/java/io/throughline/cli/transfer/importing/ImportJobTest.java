@@ -1,0 +1,331 @@
+package io.throughline.cli.transfer.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.throughline.cli.CommandFailed;
+import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ProgressLine;
+import io.throughline.cli.transfer.Compression;
+import io.throughline.cli.transfer.FileFormat;
+import io.throughline.cli.transfer.Limits;
+import io.throughline.cli.transfer.csv.CsvOptions;
+import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.row.KeyType;
+import io.throughline.mapstore.row.ValueType;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A file that was imported in part, and is then another one. */
+class ImportJobTest {
+
+    /** As long as what checkpoints once knew of a file: all that is corrected stands behind it. */
+    private static final String LONG = "x".repeat(70_000);
+
+    private static final String CSV =
+            "key,value\nfirst," + LONG + "\ncity-1,Genova\ncity-2,Paris, France\ncity-3,Bonn\n";
+
+    private final Map<String, Object> stored = new ConcurrentHashMap<>();
+    private final List<String> said = new ArrayList<>();
+    private long nanosEach;
+    private boolean skipBad;
+    private Consumer<String> beforeWrite = key -> {};
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private ImportJob.Report run(String name, String content, boolean restart) throws IOException {
+        return run(Files.writeString(folder.resolve(name), content), restart);
+    }
+
+    private ImportJob.Report run(Path file, boolean restart) {
+        FileFormat format = FileFormat.ofName(file.toString()).orElseThrow();
+        CsvOptions csv = new CsvOptions("key", "value", null, null, false, null);
+        Sink sink = (key, value) -> {
+            LockSupport.parkNanos(nanosEach);
+            beforeWrite.accept((String) key);
+            stored.put((String) key, value);
+            return CompletableFuture.completedFuture(value);
+        };
+        ImportJob job = new ImportJob(
+                new ImportFile(
+                        file,
+                        format,
+                        null,
+                        new EntryDecoder(KeyType.text(), ValueType.of(ValueFormat.TEXT)),
+                        csv,
+                        Limits.DEFAULT),
+                "kv",
+                sink,
+                new ImportJob.Options(8, skipBad, restart, Duration.ofSeconds(1)),
+                said::add,
+                new ProgressLine(new PrintStream(new ByteArrayOutputStream()), false));
+        return job.run();
+    }
+
+    private void refuses(String name, String content, String... words) {
+        assertThatThrownBy(() -> run(name, content, false)).isInstanceOfSatisfying(CommandFailed.class, failure -> {
+            assertThat(failure.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+            assertThat(failure.text()).contains(words);
+        });
+    }
+
+    private static final String CORRECTED = CSV.replace("Paris, France", "\"Paris, France\"");
+
+    @Test
+    void an_import_goes_on_where_the_line_was_corrected_that_ended_it() throws IOException {
+        refuses("w.csv", CSV, "line 4: 3 fields", "goes on from line 4");
+
+        ImportJob.Report report = run("w.csv", CORRECTED, false);
+
+        assertThat(report)
+                .extracting(ImportJob.Report::written, ImportJob.Report::fromLine)
+                .containsExactly(2L, 4L);
+        assertThat(stored)
+                .containsEntry("city-2", "Paris, France")
+                .containsEntry("city-3", "Bonn")
+                .hasSize(4);
+        assertThat(folder).isDirectoryContaining("glob:**/w.csv").isDirectoryNotContaining("glob:**/*.checkpoint");
+    }
+
+    @Test
+    void a_correction_further_up_is_noticed_whatever_its_length() throws IOException {
+        refuses("w.csv", CSV, "line 4");
+        for (String city : List.of("Rome", "Torino", "Alessandria")) {
+            refuses(
+                    "w.csv",
+                    CORRECTED.replace("Genova", city),
+                    "w.csv has changed before line 4",
+                    "Give --restart to begin from the start");
+        }
+        assertThat(stored).containsOnlyKeys("first", "city-1").containsEntry("city-1", "Genova");
+
+        assertThat(run("w.csv", CORRECTED.replace("Genova", "Rome"), true).written())
+                .isEqualTo(4);
+        assertThat(stored).containsEntry("city-1", "Rome").containsOnlyKeys("first", "city-1", "city-2", "city-3");
+    }
+
+    @Test
+    void the_same_holds_for_ndjson() throws IOException {
+        String file = "{\"key\":\"first\",\"value\":\"" + LONG
+                + "\"}\n{\"key\":\"a\",\"value\":\"Genova\"}\n{\"key\":\"b\"\n";
+        String corrected = file.replace("{\"key\":\"b\"\n", "{\"key\":\"b\",\"value\":\"2\"}\n");
+        refuses("w.ndjson", file, "line 3: not JSON");
+
+        refuses("w.ndjson", corrected.replace("Genova", "Rome"), "has changed before line 3");
+        refuses("w.ndjson", corrected.replace("Genova", "Torino"), "has changed before line 3");
+        assertThat(run("w.ndjson", corrected, false).fromLine()).isEqualTo(3);
+    }
+
+    @Test
+    void an_import_that_ends_before_its_first_entry_leaves_nothing_to_go_on_with() throws IOException {
+        refuses("w.csv", "key,value\na,b,c\n", "line 2: 3 fields", "0 entries were written. --skip-bad");
+
+        assertThat(folder).isDirectoryNotContaining("glob:**/*.checkpoint");
+        assertThat(run("w.csv", "key,value\na,b\n", false).written()).isEqualTo(1);
+    }
+
+    @Test
+    void skip_bad_does_not_skip_the_rows_after_a_stray_quote() throws IOException {
+        skipBad = true;
+        String file = "key,value\na,1\nno value\nb,\"5 inch\nc,3\nd,4\n";
+
+        refuses("w.csv", file, "line 4: has a quote that is never closed", "and 1 skipped", "goes on from line 4");
+
+        assertThat(run("w.csv", file.replace("\"", ""), false).written()).isEqualTo(3);
+    }
+
+    @Test
+    void an_import_has_skipped_all_only_if_none_of_its_runs_wrote_an_entry() throws IOException {
+        refuses("w.csv", "key,value\na,1\nbad\n", "line 3");
+        skipBad = true;
+        assertThat(run("w.csv", "key,value\na,1\nbad\n", false).skippedAll()).isFalse();
+        assertThat(run("w.csv", "key,value\n", false).skippedAll()).isFalse();
+
+        refuses("w.csv", "key,value\nbad\n\"open\nbad\n", "goes on from line 3");
+        assertThat(run("w.csv", "key,value\nbad\nbad\n", false).skippedAll()).isTrue();
+    }
+
+    @Test
+    void gzip_is_recognised_under_any_name_and_can_be_resumed() throws IOException {
+        Path file = Files.write(folder.resolve("w.csv"), Compression.gzipMember(CSV.getBytes(StandardCharsets.UTF_8)));
+        assertThatThrownBy(() -> run(file, false)).hasMessageContaining("goes on from line 4");
+
+        Files.write(file, Compression.gzipMember(CORRECTED.getBytes(StandardCharsets.UTF_8)));
+        assertThat(run(file, false).written()).isEqualTo(2);
+    }
+
+    @Test
+    void nothing_of_a_damaged_gzip_file_is_imported() throws IOException {
+        skipBad = true;
+        byte[] intact = Compression.gzipMember(CORRECTED.getBytes(StandardCharsets.UTF_8));
+        byte[] wrongChecksum = intact.clone();
+        wrongChecksum[intact.length - 5] ^= 1;
+        byte[] cutInSecondHeader = Arrays.copyOf(intact, intact.length + 3);
+        System.arraycopy(intact, 0, cutInSecondHeader, intact.length, 3);
+
+        for (byte[] damaged : List.of(wrongChecksum, cutInSecondHeader, Arrays.copyOf(intact, intact.length - 10))) {
+            Path file = Files.write(folder.resolve("w.csv.gz"), damaged);
+            assertThatThrownBy(() -> run(file, false)).isInstanceOfSatisfying(CommandFailed.class, failure -> {
+                assertThat(failure.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+                assertThat(failure.text()).contains("damaged or cut short", "Nothing was written");
+            });
+        }
+        assertThat(stored).isEmpty();
+    }
+
+    @Test
+    void other_compressed_files_are_named_and_not_read_as_text() {
+        refuses("w.csv", "BZh91AY&SY…", "bzip2", "bzcat FILE |");
+        refuses("w.csv", "PK\u0003\u0004…", "ZIP archive or a workbook");
+    }
+
+    @Test
+    @Timeout(60)
+    void a_full_heap_in_any_thread_ends_the_import_as_a_defect_that_can_be_resumed() throws IOException {
+        for (int failingAttempt : List.of(1, 2)) { // the second attempt runs in another thread
+            AtomicInteger attempts = new AtomicInteger();
+            beforeWrite = key -> {
+                if (key.equals("b")) {
+                    if (attempts.incrementAndGet() == failingAttempt) {
+                        throw new OutOfMemoryError("Java heap space");
+                    }
+                    throw new IllegalStateException("[REFUSED OVERLOADED] …");
+                }
+            };
+
+            assertThatThrownBy(() -> run("w.csv", "key,value\na,1\nb,2\n", true))
+                    .isInstanceOfSatisfying(CommandFailed.class, failure -> {
+                        assertThat(failure.exitCode()).isEqualTo(ExitCode.DEFECT);
+                        assertThat(failure.text()).contains("ran out of memory", "-Xmx", "goes on from line 3");
+                    });
+        }
+        beforeWrite = key -> {};
+        assertThat(run(folder.resolve("w.csv"), false).written()).isEqualTo(1);
+    }
+
+    /** As the import and its interruption do. */
+    @Test
+    void a_checkpoint_that_two_threads_write_is_of_one_place() throws IOException {
+        Path file = Files.writeString(folder.resolve("w.csv"), "key,value\na,1\nb,2\n");
+        ImportFile input = new ImportFile(
+                file,
+                FileFormat.CSV,
+                null,
+                new EntryDecoder(KeyType.text(), ValueType.of(ValueFormat.TEXT)),
+                new CsvOptions("key", "value", null, null, false, null),
+                Limits.DEFAULT);
+        Position behindA = new Position(14, 3);
+        Position behindB = new Position(18, 4);
+        List<CompletableFuture<Position>> other = new ArrayList<>();
+        try (ImportCheckpoint checkpoint = new ImportCheckpoint(input, "kv")) {
+            checkpoint.write(() -> {
+                other.add(CompletableFuture.supplyAsync(() -> write(checkpoint, behindB)));
+                LockSupport.parkNanos(300_000_000);
+                return behindA;
+            });
+            assertThat(other.get(0)).succeedsWithin(Duration.ofSeconds(5));
+        }
+        try (ImportCheckpoint checkpoint = new ImportCheckpoint(input, "kv")) {
+            assertThat(checkpoint.read(said::add)).contains(behindB);
+        }
+    }
+
+    private static Position write(ImportCheckpoint checkpoint, Position position) {
+        try {
+            return checkpoint.write(() -> position);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Such as the shell's {@code <(zcat big.csv.gz)}. */
+    @Test
+    @Timeout(60)
+    void all_that_comes_through_a_pipe_is_imported() throws IOException, InterruptedException {
+        Path pipe = folder.resolve("pipe.csv");
+        new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
+        String content =
+                IntStream.range(0, 20_000).mapToObj(i -> "k" + i + ",1\n").collect(Collectors.joining());
+        CompletableFuture<Path> writer = CompletableFuture.supplyAsync(() -> write(pipe, "key,value\n" + content));
+
+        assertThat(run(pipe, false).written()).isEqualTo(20_000);
+
+        assertThat(writer).succeedsWithin(Duration.ofSeconds(5));
+        assertThat(stored).hasSize(20_000);
+    }
+
+    private static Path write(Path file, String content) {
+        try {
+            return Files.writeString(file, content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void a_file_is_imported_where_no_checkpoint_can_be_written() throws IOException {
+        Files.createDirectory(folder.resolve("w.csv.checkpoint.new"));
+        nanosEach = 600_000_000;
+
+        assertThat(run("w.csv", "key,value\na,1\nb,2\nc,3\n", false).written()).isEqualTo(3);
+
+        assertThat(said).singleElement().asString().startsWith("if this import ends early it can't be gone on with: ");
+    }
+
+    @Test
+    void a_shorter_file_under_the_same_name_is_another_one() throws IOException {
+        refuses("w.csv", CSV, "line 4");
+
+        refuses("w.csv", "key,value\nfirst,1\n", "of another import");
+    }
+
+    @Test
+    void other_columns_are_another_import() throws IOException {
+        refuses("w.csv", CSV, "line 4");
+        Path checkpoint = folder.resolve("w.csv.checkpoint");
+        Files.writeString(checkpoint, Files.readString(checkpoint).replace("key and value", "id and value"));
+
+        refuses("w.csv", CORRECTED, "with other columns, id and value");
+    }
+
+    /** They have a digest of the first 64 KiB and the place. */
+    @Test
+    void a_checkpoint_of_an_earlier_version_is_gone_on_with_as_far_as_it_can_be_checked()
+            throws IOException, NoSuchAlgorithmException {
+        byte[] bytes = CSV.getBytes(StandardCharsets.UTF_8);
+        String head =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Arrays.copyOf(bytes, 1 << 16)));
+        String earlier =
+                "{\"map\":\"kv\",\"head\":\"" + head + "\",\"offset\":" + CSV.indexOf("city-2") + ",\"line\":4}";
+
+        Files.writeString(folder.resolve("w.csv.checkpoint"), earlier);
+        refuses("w.csv", CORRECTED.replace("Genova", "Rome"), "has changed before line 4");
+        assertThat(run("w.csv", CORRECTED, false).fromLine()).isEqualTo(4);
+        assertThat(stored).containsOnlyKeys("city-2", "city-3");
+        assertThat(said).last().asString().contains("of an earlier version").contains("--restart");
+    }
+}

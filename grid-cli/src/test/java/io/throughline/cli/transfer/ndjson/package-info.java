@@ -1,0 +1,4 @@
+@NullMarked
+package io.throughline.cli.transfer.ndjson;
+
+import org.jspecify.annotations.NullMarked;
