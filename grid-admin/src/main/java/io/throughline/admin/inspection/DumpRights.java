@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the roles whose {@code pg_dump} fails only because of the grid's tables, and the grants that repair it. {@link
- * PreparationStep#DUMPS} prevents this for a new grid.
+ * Finds the roles whose {@code pg_dump} fails only because of the grid's tables, and the grants that repair it. {@code
+ * PreparationStep.DUMPS} prevents this for a new grid.
  */
 final class DumpRights {
 

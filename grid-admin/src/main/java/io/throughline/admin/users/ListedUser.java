@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record ListedUser(String name, List<UserRight> rights, Map<UserRight, List<String>> disputed) {
 
-    /** @param shards what {@link GrantsQuery} has found on each shard */
+    /** @param shards what {@code GrantsQuery} has found on each shard */
     public static List<ListedUser> of(GridConfig config, Map<String, Map<String, Grants>> shards) {
         return shards.values().stream()
                 .flatMap(users -> users.keySet().stream())

@@ -44,7 +44,7 @@ public final class UserCopy {
         WHERE relname = 'entries' AND nspname = ANY (?::text[]) AND (grantee = 0 OR grantee IN (TABLE copied))
           AND privilege_type = ANY (?::text[])""";
 
-    /** See {@link PreparationStep#FLUSHED_COMMITS}. */
+    /** See {@code PreparationStep.FLUSHED_COMMITS}. */
     private static final String FLUSHED_COMMITS = """
         SELECT format('ALTER ROLE %I SET synchronous_commit = on', ?::text) FROM pg_roles
         WHERE rolname = ? AND 'synchronous_commit=on' = ANY (rolconfig)""";

@@ -199,7 +199,7 @@ public record EntriesLayout(
                 keyType, rows.stream().map(row -> row.address().key()).toList());
     }
 
-    /** Converts a bound of a {@link Table.Range}, which was printed from a row. */
+    /** Converts a bound of a {@code Table.Range}, which was printed from a row. */
     Key bound(String key) {
         return keyType.find(key).orElseThrow(() -> new IllegalArgumentException(name + " cannot have the key " + key));
     }

@@ -26,7 +26,7 @@ final class Renewals implements MemberShard.Task {
 
     private static final Logger log = LoggerFactory.getLogger(Renewals.class);
 
-    /** The reads of this time share their statements. It is far below half of {@link Lifetime#LEAST_GRACE_MILLIS}. */
+    /** The reads of this time share their statements. It is far below half of {@code Lifetime.LEAST_GRACE_MILLIS}. */
     private static final long GATHER_MILLIS = 25;
 
     private static final long RETRY_MILLIS = 200;

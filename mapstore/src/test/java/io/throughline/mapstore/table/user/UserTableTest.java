@@ -423,7 +423,7 @@ class UserTableTest {
         assertThat(shop.query("SELECT id FROM shop.parts")).isEmpty();
     }
 
-    /** The same documents in a map of ours are not filtered by PostgreSQL, because they have no index. {@link TypedQueryTest} has the other types. */
+    /** The same documents in a map of ours are not filtered by PostgreSQL, because they have no index. {@code TypedQueryTest} has the other types. */
     @Test
     void random_comparisons_find_what_hazelcast_finds_without_a_filter() {
         shop.execute("""

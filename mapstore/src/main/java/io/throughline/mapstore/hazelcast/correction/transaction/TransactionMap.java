@@ -116,7 +116,7 @@ public final class TransactionMap extends TransactionalMapProxy {
         return super.remove(key, expected);
     }
 
-    /** Makes the commit depend on the row, if other programs write it too ({@link TransactionRows}). */
+    /** Makes the commit depend on the row, if other programs write it too ({@code TransactionRows}). */
     private void readRow(Object key) {
         if (StoreArguments.of(mapServiceContext.getMapContainer(name)).store().hasOtherWriters()) {
             getForUpdate(key);
