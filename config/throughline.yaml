@@ -44,59 +44,9 @@ shards:
     hosts: ["127.0.0.1:15442", "127.0.0.1:15443", "127.0.0.1:15444"]
 
 # connections:
-#   pool-size: 5                  # of one member to one shard; at least read.lanes + 3
-#   connect-timeout: 2s           # for one host
-#   socket-timeout: 5s            # a connection that is silent for longer is given up
 #   tls: prefer                   # or disable, require, verify-ca, verify-full; the last two need root-certificate: FILE
-#   channel-binding: prefer       # or disable, require; ties the login to the TLS connection
-#   start-timeout: 30s            # how long a starting member waits for a shard that can't be reached
 
-# write:
-#   timeout: 15s                  # stores are sent again for this long while a primary is replaced
-#   queue-limit: 20000            # stores waiting for one shard on one member; past it a store is refused
-#   batch-limit: 256              # rows in one commit
-#   on-degraded: refuse           # or warn: acknowledge what is on one machine only, while replication is not in force
-
-# read:
-#   timeout: 15s
-#   queue-limit: 20000
-#   batch-limit: 256              # keys in one query
-#   lanes: 2                      # queries side by side, for one shard on one member
-#   from: primary                 # or standby, any: who reads the rows that a miss needs; what is acknowledged is seen in any case
-
-# attempts:
-#   max-clock-skew: 60s           # how far ahead of a shard's clock a resilient client's deadline may be
-#   tombstone-retention: 1h       # how long a deleted key is remembered, so that no late attempt brings it back
-
-# For resilient clients, which read this file too (docs/internals/attempts.md); members read overlay only.
-# fallback:
-#   cache-timeout: 250ms          # how long an operation waits for the cache
-#   direct-timeout: 15s           # how long it may take at its shard
-#   overlay: 5s                   # what was written directly is read from the shard for so long: the maps' time to live
-#   connections: 4                # of one client to one shard, at most
-#   queue-limit: 1000             # operations waiting for one shard in one client; past it one is refused
-
-# Changes that make Hazelcast faster (docs/guides/stock-member.md). Set one to false if you suspect it of a fault. No promise depends on them.
-# speed-ups:
-#   stacked-stores: true
-#   stacked-put-all: true
-#   early-loads: true
-#   direct-hits: true
-#   gathered-hits: true
-#   shared-commits: true
-#   combined-writes: true
-#   combined-processors: true
-#   member-reads: true
-#   member-evictions: true
-#   store-pool: true
-#   coalesced-writes: true
-#   inline-backup-acks: true
-#   prompt-migrations: true
-
-# The page on each member's health port (docs/operations/console.md).
-# console:
-#   enabled: true
-#   show-values: false            # true: whoever reaches that port can read the value of any key
+# Timeouts, limits and switches are in the blocks connections, write, read, attempts, fallback, console and speed-ups.
 
 # The maps that are written through. Each has a PostgreSQL schema of its own on every shard, with a table "entries":
 #   SELECT value FROM kv.entries WHERE key = 'a'

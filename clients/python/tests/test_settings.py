@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 import throughline
+from throughline.declared_keys import KEYS
 from throughline.server import conninfo
-from throughline.settings import Host, KeyFormat, MapSettings, ReadFrom, Settings, ValueFormat
+from throughline.settings import Durability, Host, KeyFormat, MapSettings, ReadFrom, Settings, ValueFormat
 from throughline.table_settings import ColumnRule, UserTable
 
 from grid_under_test import GridUnderTest
@@ -64,6 +65,12 @@ def test_a_map_names_its_key_format(tmp_path: Path, key_format: KeyFormat):
     assert read(tmp_path, text).maps["kv"].key_format is key_format
 
 
+def test_the_client_has_every_choice_that_the_members_have() -> None:
+    enums = {"durability": Durability, "read.from": ReadFrom, "maps.*.key-format": KeyFormat, "maps.*.value-format": ValueFormat}
+    for key, enum in enums.items():
+        assert [member.value for member in enum] == KEYS[key]["choices"]
+
+
 def test_a_map_may_name_a_table_of_the_user(tmp_path: Path):
     text = """\
   Plain Customers: {table: customers}
@@ -93,7 +100,7 @@ def test_the_file_of_the_repository_can_be_read(tmp_path: Path):
     assert list(read(tmp_path, text).maps) == ["kv", "documents", "blobs"]
     # And so it can with all that it shows in comments, which are the defaults.
     text_with_defaults = re.sub(r"^( *)# ( *[a-z][a-z-]*:( .*)?)$", r"\1\2", text.split("\n", 1)[1], flags=re.MULTILINE)
-    assert "\nfallback:\n  cache-timeout: 250ms" in text_with_defaults
+    assert "\nconnections:\n  tls: prefer" in text_with_defaults
     assert read(tmp_path, text_with_defaults) == read(tmp_path, text)
 
 

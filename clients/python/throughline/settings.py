@@ -12,6 +12,7 @@ from typing import Dict, List, Optional, Tuple, Union
 import yaml
 
 from throughline import map_patterns
+from throughline.declared_keys import KEYS, PLAIN_MAX_VALUE_BYTES, WITH_TABLE
 from throughline.errors import SettingsError
 from throughline.login import Login
 from throughline.map_patterns import MapPatterns
@@ -21,11 +22,6 @@ from throughline.table_settings import UserTable, read_user_table
 from throughline.table_shape import TableShape
 from throughline.yaml_section import Section
 
-_MAX_VALUE_BYTES = 1 << 20
-_PLAIN_MAX_VALUE_BYTES = 16 << 20
-_TLS = ["disable", "prefer", "require", "verify-ca", "verify-full"]
-_SHARD = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
-_SCHEMA = re.compile(r"(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}")
 _HOST = re.compile(r"(?:\[([0-9A-Fa-f:.%\w-]+)\]|([A-Za-z0-9_][A-Za-z0-9._-]*)):([0-9]{1,5})")
 
 
@@ -172,37 +168,35 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
     attempts = root.section("attempts")
     fallback = root.section("fallback")
     shards = _shards(root.section("shards"))
-    maps = _maps(root, _read_from(read, "from", ReadFrom.PRIMARY), list(shards))
+    maps = _maps(root, read.member("from", ReadFrom), list(shards))
     settings = Settings(
         file=path,
-        partitions=root.number("partitions", 271, 1, 32767),
-        database=database.text("name", "throughline"),
-        user=login.user if login else database.text("user", "throughline"),
+        partitions=root.number("partitions"),
+        database=database.text("name"),
+        user=login.user if login else database.text("user"),
         password=Password(login.password) if login else read_password(database, path.parent),
         shards=shards,
         maps=maps,
         patterns=_patterns(root, maps),
-        connect_timeout=connections.seconds("connect-timeout", 2, 1, 60),
-        socket_timeout=connections.seconds("socket-timeout", 5, 1, 600),
-        start_timeout=connections.seconds("start-timeout", 30, 1, 3600),
-        tls=connections.choice("tls", _TLS, "prefer"),
+        connect_timeout=connections.seconds("connect-timeout"),
+        socket_timeout=connections.seconds("socket-timeout"),
+        start_timeout=connections.seconds("start-timeout"),
+        tls=connections.choice("tls"),
         root_certificate=_root_certificate(connections, path.parent),
-        channel_binding=connections.choice("channel-binding", ["disable", "prefer", "require"], "prefer"),
-        durability=_durability(root),
-        refuse_degraded=write.choice("on-degraded", ["refuse", "warn"], "refuse") == "refuse",
-        max_clock_skew=attempts.seconds("max-clock-skew", 60, 1, 3600),
-        cache_timeout=fallback.seconds("cache-timeout", 0.25, 0.01, 60),
-        direct_timeout=fallback.seconds("direct-timeout", 15, 1, 600),
-        overlay=fallback.seconds("overlay", 5, 1, 3600),
-        connections=fallback.number("connections", 4, 1, 100),
-        queue_limit=fallback.number("queue-limit", 1000, 1, 1_000_000),
-        read_batch_limit=read.number("batch-limit", 256, 1, 10_000),
-        write_batch_limit=write.number("batch-limit", 256, 1, 10_000),
+        channel_binding=connections.choice("channel-binding"),
+        durability=root.member("durability", Durability),
+        refuse_degraded=write.choice("on-degraded") == "refuse",
+        max_clock_skew=attempts.seconds("max-clock-skew"),
+        cache_timeout=fallback.seconds("cache-timeout"),
+        direct_timeout=fallback.seconds("direct-timeout"),
+        overlay=fallback.seconds("overlay"),
+        connections=fallback.number("connections"),
+        queue_limit=fallback.number("queue-limit"),
+        read_batch_limit=read.number("batch-limit"),
+        write_batch_limit=write.number("batch-limit"),
         own_login=login is not None,
-        security_mode=root.section("security").text("mode", "require") if root.has("security") else "",
+        security_mode=root.section("security").text("mode") if root.has("security") else "",
     )
-    if login:
-        database.ignore("user", "password-file", "password-env")
     if fallback.has("direct-timeout") and settings.direct_timeout <= settings.socket_timeout:
         fallback.problem(
             "direct-timeout",
@@ -211,12 +205,6 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
         )
     if settings.channel_binding == "require" and settings.tls == "disable":
         connections.problem("channel-binding", "is require, which needs TLS; remove tls: disable")
-    root.ignore("grid", "members", "strict-lease", "migration", "console", "speed-ups")
-    root.ignore("allowed-packages", "security", "resharding")
-    connections.ignore("pool-size")
-    write.ignore("timeout", "queue-limit")
-    read.ignore("timeout", "queue-limit", "lanes")
-    attempts.ignore("tombstone-retention")
     for section in (root, database, connections, write, read, attempts, fallback):
         section.refuse_unknown_keys()
     return settings
@@ -224,13 +212,13 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
 
 def _root_certificate(connections: Section, folder: Path) -> str:
     if not connections.has("root-certificate"):
-        if connections.choice("tls", _TLS, "prefer").startswith("verify"):
+        if connections.choice("tls").startswith("verify"):
             connections.problem("root-certificate", "is missing; tls: verify-… needs what the shards' are signed by")
         return ""
     name = connections.text("root-certificate")
     file = (folder / name).absolute()
     if name == "system" and not file.is_file():
-        if connections.choice("tls", _TLS, "prefer") != "verify-full":
+        if connections.choice("tls") != "verify-full":
             connections.problem("root-certificate", "is system, which needs tls: verify-full")
         # psycopg's wheels bring their own OpenSSL, which looks for the system's authorities in a folder that does not exist.
         return ssl.get_default_verify_paths().cafile or name
@@ -242,7 +230,7 @@ def _root_certificate(connections: Section, folder: Path) -> str:
 def _shards(section: Section) -> Dict[str, Tuple[Host, ...]]:
     shards = {}
     for name in section.names():
-        if not _SHARD.fullmatch(name):
+        if not re.fullmatch(KEYS["shards"]["form"], name):
             section.problem(name, "is no shard's name: lower-case letters, digits and dashes")
         shard = section.section(name)
         shards[name] = tuple(_host(shard, place, text) for place, text in shard.texts("hosts"))
@@ -264,29 +252,6 @@ def _host(shard: Section, place: str, text: str) -> Host:
     return Host(match.group(1) or match.group(2), port)
 
 
-def _durability(root: Section) -> Durability:
-    chosen = root.choice("durability", [value.value for value in Durability], Durability.STANDBYS.value)
-    return next((value for value in Durability if value.value == chosen), Durability.STANDBYS)
-
-
-def _read_from(section: Section, key: str, default: ReadFrom) -> ReadFrom:
-    chosen = section.choice(key, [value.value for value in ReadFrom], default.value)
-    return next((value for value in ReadFrom if value.value == chosen), default)
-
-
-def _key_format(section: Section) -> KeyFormat:
-    chosen = section.choice("key-format", [value.value for value in KeyFormat], KeyFormat.TEXT.value)
-    return next((value for value in KeyFormat if value.value == chosen), KeyFormat.TEXT)
-
-
-def _rows_expire(section: Section, default: bool) -> bool:
-    return section.choice("entry-ttl", ["row", "memory"], "row" if default else "memory") == "row"
-
-
-def _says_plain(section: Section, default: bool) -> bool:
-    return section.choice("semantics", ["plain", "cache"], "plain" if default else "cache") == "plain"
-
-
 def _refuse_what_is_not_plain(settings: Section) -> None:
     if settings.has("table"):
         settings.problem(
@@ -303,18 +268,17 @@ def _map_on_user_table(name: str, settings: Section, read_from: ReadFrom, shards
         name=name,
         value_format=ValueFormat.JSON,
         schema="throughline",
-        max_value_bytes=settings.number("max-value-bytes", _MAX_VALUE_BYTES, 1, 64 << 20),
-        read_from=_read_from(settings, "read-from", read_from),
+        max_value_bytes=settings.number("max-value-bytes"),
+        read_from=settings.member("read-from", ReadFrom, read_from),
         user_table=read_user_table(settings, shards),
     )
-    settings.ignore("refresh-ahead", "initial-load", "whole-map-calls", "entry-ttl", "outside-writes", "keep-for")
-    settings.refuse_unknown_keys()
+    settings.refuse_unknown_keys(unknown_here=("schema", "key-format"))
     return found
 
 
 def _schema(name: str, settings: Section) -> str:
-    schema = settings.text("schema", map_patterns.default_schema(name), _SCHEMA)
-    if not settings.has("schema") and not _SCHEMA.fullmatch(schema):
+    schema = settings.text_in_form("schema", map_patterns.default_schema(name))
+    if not settings.has("schema") and not re.fullmatch(KEYS["maps.*.schema"]["form"], schema):
         settings.problem("schema", "is missing, and the map's name can't stand in for it")
     return schema
 
@@ -327,9 +291,8 @@ def _refuse_shared_schemas(section: Section, maps: Dict[str, MapSettings]) -> No
 
 
 def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, MapSettings]:
-    root.ignore("whole-map-calls")
-    rows_expire = _rows_expire(root, False)
-    plain_by_default = _says_plain(root, False)
+    entry_ttl = root.choice("entry-ttl")
+    semantics = root.choice("semantics")
     section = root.section("maps")
     maps = {}
     for name in section.names():
@@ -337,39 +300,37 @@ def _maps(root: Section, read_from: ReadFrom, shards: List[str]) -> Dict[str, Ma
         if is_pattern and not map_patterns.PATTERN.fullmatch(name):
             section.problem(name, "is no pattern: a pattern has one * and no @, and does not start with __")
         settings = section.section(name)
-        plain = _says_plain(settings, plain_by_default)
+        plain = settings.choice("semantics", semantics) == "plain"
         if plain:
             _refuse_what_is_not_plain(settings)
         if settings.has("table") and not is_pattern:
             maps[name] = _map_on_user_table(name, settings, read_from, shards)
             continue
-        value_format = settings.choice("value-format", [value.value for value in ValueFormat])
         maps[name] = MapSettings(
             name=name,
-            value_format=ValueFormat(value_format) if value_format in _FORMATS else ValueFormat.TEXT,
+            value_format=settings.member("value-format", ValueFormat),
             schema=_schema(name, settings),
-            max_value_bytes=settings.number("max-value-bytes", _PLAIN_MAX_VALUE_BYTES if plain else _MAX_VALUE_BYTES, 1, 64 << 20),
-            read_from=_read_from(settings, "read-from", read_from),
-            key_format=_key_format(settings),
+            max_value_bytes=settings.number("max-value-bytes", PLAIN_MAX_VALUE_BYTES if plain else None),
+            read_from=settings.member("read-from", ReadFrom, read_from),
+            key_format=settings.member("key-format", KeyFormat),
             shares_table=is_pattern,
-            rows_expire=_rows_expire(settings, rows_expire or plain),
+            rows_expire=settings.choice("entry-ttl", "row" if plain else entry_ttl) == "row",
             plain=plain,
         )
-        settings.ignore("refresh-ahead", "initial-load", "whole-map-calls", "outside-writes", "keep-for")
-        settings.refuse_unknown_keys()
-    if root.choice("undeclared-maps", ["refuse", "memory", "store"], "refuse") == "store":
+        settings.refuse_unknown_keys(unknown_here=("table", *WITH_TABLE))
+    if root.choice("undeclared-maps", "refuse") == "store":
         if "*" in maps:
             section.problem("*", "takes the same maps as undeclared-maps: store; remove one of the two")
         maps["*"] = MapSettings(
             "*",
             ValueFormat.ANY,
             "undeclared_maps",
-            _PLAIN_MAX_VALUE_BYTES if plain_by_default else _MAX_VALUE_BYTES,
+            PLAIN_MAX_VALUE_BYTES if semantics == "plain" else KEYS["maps.*.max-value-bytes"]["default"],
             read_from,
             KeyFormat.ANY,
             shares_table=True,
-            rows_expire=rows_expire or plain_by_default,
-            plain=plain_by_default,
+            rows_expire=entry_ttl == "row" or semantics == "plain",
+            plain=semantics == "plain",
         )
     if not maps:
         section.problem("", "names no map")
@@ -384,6 +345,3 @@ def _patterns(root: Section, maps: Dict[str, MapSettings]) -> MapPatterns:
             root.problem("maps", f"some names match both {one} and {other}, and neither is longer; change one of them")
     excluded = tuple(text for _, text in root.texts("excluded-maps")) if root.has("excluded-maps") else ()
     return MapPatterns(patterns, excluded)
-
-
-_FORMATS = frozenset(value.value for value in ValueFormat)

@@ -34,15 +34,14 @@ class UserTable:
 
 
 def read_user_table(map: Section, shards: Sequence[str]) -> UserTable:
-    map.ignore("type-name")
     columns = map.section("columns")
     return UserTable(
         name=map.text("table"),
-        shard=map.choice("shard", shards, shards[0] if len(shards) == 1 else None),
+        shard=map.choice("shard", shards[0] if len(shards) == 1 else None, shards),
         key_column=map.text("key-column", ""),
         read_only=map.flag("read-only"),
         allow_inserts=map.flag("allow-inserts"),
-        has_records=map.choice("value-format", ["json", "columns"], "json") == "columns",
+        has_records=map.choice("value-format", "json", ["json", "columns"]) == "columns",
         rules=tuple(_rule(name, columns.section(name)) for name in columns.names()),
         shard_stated=map.has("shard"),
     )

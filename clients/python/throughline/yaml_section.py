@@ -1,21 +1,30 @@
-"""A mapping of a YAML file whose every fault is noted with its line and key, so that all are named at once."""
+"""A mapping of a YAML file whose every fault is noted with its line and key, so that all are named at once.
+
+The known keys, their defaults and their bounds come from declared_keys.py.
+"""
 
 import difflib
 import re
-from typing import Dict, Iterator, List, Optional, Pattern, Sequence, Tuple
+from enum import Enum
+from typing import Any, Collection, Dict, Iterator, List, Optional, Sequence, Tuple, Type, TypeVar
 
 import yaml
+
+from throughline.declared_keys import KEYS
+
+_E = TypeVar("_E", bound=Enum)
 
 _DURATION = re.compile(r"([0-9]{1,9})(ms|s|m|h|d)")
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86400.0}
 
 
 class Section:
-    def __init__(self, problems: List[str], path: str, node: Optional[yaml.Node], line: int = 1):
+    def __init__(self, problems: List[str], path: str, node: Optional[yaml.Node], line: int = 1, declared: str = ""):
+        """`declared` is what the paths of its keys start with in KEYS."""
         self._problems = problems
         self._path = path
         self._line = node.start_mark.line + 1 if node is not None else line
-        self._asked: List[str] = []
+        self._declared = declared
         self._nodes = self._read(node)
 
     def _read(self, node: Optional[yaml.Node]) -> Dict[str, yaml.Node]:
@@ -34,40 +43,49 @@ class Section:
 
     def names(self) -> List[str]:
         """The keys that stand in it, for a block whose keys are names."""
-        self._asked.extend(self._nodes)
         return list(self._nodes)
 
     def has(self, key: str) -> bool:
         return key in self._nodes
 
     def section(self, key: str) -> "Section":
-        self._asked.append(key)
-        return Section(self._problems, self._name(key), self._nodes.get(key), self._line)
+        declared = self._declared + (key if self._declared + key in KEYS and "." not in key else "*")
+        return Section(self._problems, self._name(key), self._nodes.get(key), self._line, declared + ".")
 
-    def text(self, key: str, default: Optional[str] = None, form: Optional[Pattern[str]] = None) -> str:
+    def text(self, key: str, default: Optional[str] = None) -> str:
+        node = self._scalar(key)
+        return self._default(key, default) if node is None else str(node.value)
+
+    def text_in_form(self, key: str, default: str) -> str:
+        node, form = self._scalar(key), self._facts(key)["form"]
+        if node is not None and not re.fullmatch(form, node.value):
+            self._problem(node, key, f"is {node.value}, which has not the form {form}")
+        return default if node is None else str(node.value)
+
+    def choice(self, key: str, default: Optional[str] = None, choices: Optional[Sequence[str]] = None) -> str:
         node = self._scalar(key)
         if node is None:
             return self._default(key, default)
-        if form is not None and not form.fullmatch(node.value):
-            self._problem(node, key, f"is {node.value}, which has not the form {form.pattern}")
+        allowed = self._facts(key)["choices"] if choices is None else choices
+        if node.value not in allowed:
+            self._problem(node, key, f"is {node.value} where one of {', '.join(allowed)} is expected")
         return str(node.value)
 
-    def choice(self, key: str, choices: Sequence[str], default: Optional[str] = None) -> str:
-        node = self._scalar(key)
-        if node is None:
-            return self._default(key, default)
-        if node.value not in choices:
-            self._problem(node, key, f"is {node.value} where one of {', '.join(choices)} is expected")
-        return str(node.value)
+    def member(self, key: str, kind: Type[_E], default: Optional[_E] = None) -> _E:
+        """Accepts only what the enum has, because the client can handle nothing else."""
+        members = {member.value: member for member in kind}
+        chosen = self.choice(key, default.value if default else None, list(members))
+        return members.get(chosen, next(iter(kind)))
 
     def flag(self, key: str) -> bool:
-        """Returns False if the key is missing."""
-        text = self.text(key, "false")
+        text = self.text(key)
         if text.lower() not in ("true", "false"):
             self.problem(key, f"is {text} where true or false is expected")
         return text.lower() == "true"
 
-    def number(self, key: str, default: int, low: int, high: int) -> int:
+    def number(self, key: str, default: Optional[int] = None) -> int:
+        low, high = self._facts(key)["bounds"]
+        default = int(self._facts(key)["default"]) if default is None else default
         node = self._scalar(key)
         if node is None:
             return default
@@ -78,7 +96,9 @@ class Section:
             self._problem(node, key, f"is {node.value}, which is outside {low} to {high}")
         return int(node.value)
 
-    def seconds(self, key: str, default: float, low: float, high: float) -> float:
+    def seconds(self, key: str) -> float:
+        low, high = self._facts(key)["bounds"]
+        default: float = self._facts(key)["default"]
         node = self._scalar(key)
         if node is None:
             return default
@@ -97,7 +117,6 @@ class Section:
 
     def texts(self, key: str) -> Iterator[Tuple[str, str]]:
         """Each text of a list, with the name of its place."""
-        self._asked.append(key)
         node = self._nodes.get(key)
         if not isinstance(node, yaml.SequenceNode) or not node.value:
             self.problem(key, "is no list" if node is not None else "is missing")
@@ -108,16 +127,15 @@ class Section:
             else:
                 self._problem(item, f"{key}[{index}]", "is no text")
 
-    def refuse_unknown_keys(self) -> None:
+    def refuse_unknown_keys(self, unknown_here: Collection[str] = ()) -> None:
+        """Keys that are of no use to a client are known too. The members check their values."""
+        below = (path.removeprefix(self._declared) for path in KEYS if path.startswith(self._declared))
+        known = [key for key in below if "." not in key and key not in unknown_here]
         for key, node in self._nodes.items():
-            if key not in self._asked:
-                near = difflib.get_close_matches(key.replace("_", "-"), self._asked, n=1)
+            if key not in known:
+                near = difflib.get_close_matches(key.replace("_", "-"), known, n=1)
                 hint = f"did you mean {near[0]}? " if near else ""
-                self._problem(node, key, f"unknown key; {hint}known here: {', '.join(self._asked)}")
-
-    def ignore(self, *keys: str) -> None:
-        """Of no use to a client; members check them."""
-        self._asked.extend(keys)
+                self._problem(node, key, f"unknown key; {hint}known here: {', '.join(known)}")
 
     def problem(self, key: str, what: str) -> None:
         self._problem(self._nodes.get(key.split("[")[0]), key, what)
@@ -130,7 +148,6 @@ class Section:
         return ".".join(part for part in (self._path, key) if part) or "the file"
 
     def _scalar(self, key: str) -> Optional[yaml.ScalarNode]:
-        self._asked.append(key)
         node = self._nodes.get(key)
         if node is None or node.tag == "tag:yaml.org,2002:null":
             return None
@@ -139,8 +156,12 @@ class Section:
             return None
         return node
 
+    def _facts(self, key: str) -> Dict[str, Any]:
+        return KEYS[self._declared + key]
+
     def _default(self, key: str, default: Optional[str]) -> str:
-        if default is None:
+        found = self._facts(key).get("default") if default is None else default
+        if found is None:
             self._problem(None, key, "is missing")
             return ""
-        return default
+        return str(found)

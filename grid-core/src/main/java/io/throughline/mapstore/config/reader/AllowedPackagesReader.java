@@ -8,8 +8,6 @@ import java.util.Optional;
 /** Reads {@code allowed-packages}. {@link AllowedName} decides which names are too wide. */
 final class AllowedPackagesReader {
 
-    private static final String KEY = "allowed-packages";
-
     private static final Form PACKAGE = Form.of(
             "(?!.*\\.(\\.|$))(?!.*\\.\\d)[\\p{L}_][\\p{L}\\d_.$]*",
             "a package name without wildcards, such as com.example.orders, which includes its subpackages, or the full name of a class");
@@ -17,10 +15,7 @@ final class AllowedPackagesReader {
     private AllowedPackagesReader() {}
 
     static List<String> read(Section root) {
-        if (!root.has(KEY)) {
-            return List.of();
-        }
-        List<Section.Item> items = root.items(KEY, "write a list such as [com.example.orders], or leave the key out");
+        List<Section.Item> items = root.itemsIfAny(Keys.ALLOWED_PACKAGES);
         items.forEach(item -> objection(item.text()).ifPresent(item::problem));
         return items.stream().map(Section.Item::text).distinct().toList();
     }

@@ -3,17 +3,13 @@ package io.throughline.mapstore.config.reader;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
-import io.throughline.mapstore.config.text.Form;
-import io.throughline.mapstore.config.text.Forms;
+import io.throughline.mapstore.config.reader.Key.Text;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code user} and one of {@code password-file} and {@code password-env}. */
 final class CredentialsReader {
-
-    private static final Form VARIABLE =
-            Form.of("[A-Za-z_][A-Za-z0-9_]*", "the name of an environment variable, such as THROUGHLINE_PASSWORD");
 
     private final Path folder;
     private final Map<String, String> environment;
@@ -29,32 +25,33 @@ final class CredentialsReader {
         this.login = login;
     }
 
-    Credentials read(Section section, String defaultUser) {
-        String user = section.text("user", defaultUser, Forms.IDENTIFIER);
+    Credentials read(Section section, Text userKey) {
+        String user = section.get(userKey);
         if (login == null) {
             return new Credentials(user, password(section));
         }
         // Only their form is checked.
-        section.text("password-file", "", Forms.FILE);
-        section.text("password-env", "", VARIABLE);
+        section.find(Keys.PASSWORD_FILE);
+        section.find(Keys.PASSWORD_ENV);
         return login;
     }
 
     private Secret password(Section section) {
-        boolean file = section.has("password-file");
-        boolean variable = section.has("password-env");
+        boolean file = section.has(Keys.PASSWORD_FILE);
+        boolean variable = section.has(Keys.PASSWORD_ENV);
         if (file && variable) {
-            section.problem("password-env", "stands beside password-file; keep one of them");
+            section.problem(Keys.PASSWORD_ENV, "stands beside password-file; keep one of them");
         } else if (file) {
-            return section.text("password-file", Forms.FILE)
+            return section.find(Keys.PASSWORD_FILE)
                     .map(path -> fromFile(section, folder.resolve(path)))
                     .orElse(new Secret(""));
         } else if (variable) {
-            return section.text("password-env", VARIABLE)
+            return section.find(Keys.PASSWORD_ENV)
                     .map(name -> fromEnvironment(section, name))
                     .orElse(new Secret(""));
         } else {
-            section.problem("password-file", "is missing; give password-file, or password-env with a variable's name");
+            section.problem(
+                    Keys.PASSWORD_FILE, "is missing; give password-file, or password-env with a variable's name");
         }
         return new Secret("");
     }
@@ -63,7 +60,7 @@ final class CredentialsReader {
         try {
             return PasswordFile.read(file.normalize());
         } catch (IllegalArgumentException e) {
-            section.problem("password-file", String.valueOf(e.getMessage()));
+            section.problem(Keys.PASSWORD_FILE, String.valueOf(e.getMessage()));
             return new Secret("");
         }
     }
@@ -72,7 +69,7 @@ final class CredentialsReader {
         String value = environment.getOrDefault(name, "");
         if (value.isEmpty()) {
             section.problem(
-                    "password-env",
+                    Keys.PASSWORD_ENV,
                     "the environment variable " + name + " is " + (environment.containsKey(name) ? "empty" : "not set")
                             + " in this JVM");
         }

@@ -89,7 +89,7 @@ public final class GridConfigReader {
             YamlNode.Mapping all = YamlReader.read(SettingsText.of(content), problems);
             Map<String, YamlNode> entries = new LinkedHashMap<>(all.entries());
             entries.keySet().removeAll(skipped);
-            Section root = new Section("", new YamlNode.Mapping(all.line(), entries), problems);
+            Section root = new Section("", Keys.ROOT, new YamlNode.Mapping(all.line(), entries), problems);
             T config = sections.apply(root);
             problems.throwIfAny(file);
             return config;
@@ -101,7 +101,7 @@ public final class GridConfigReader {
 
     /** Opens no password file. */
     public static AdministratorLogin readAdministrator(Path file) {
-        return read(file, Set.of(), root -> AdministratorLogin.read(root.section("database"), folderOf(file)));
+        return read(file, Set.of(), root -> AdministratorLogin.read(root.section(Keys.DATABASE), folderOf(file)));
     }
 
     static byte[] content(Path file) {

@@ -10,7 +10,6 @@ import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.UndeclaredMaps;
-import io.throughline.mapstore.config.text.Forms;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,12 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the blocks of throughline.yaml, and checks what one of them demands of another. */
 final class GridSections {
-
-    private static final Bounds<Integer> PARTITIONS =
-            new Bounds<>(271, 1, (int) Short.MAX_VALUE, "a row keeps its partition as a smallint");
-
-    private static final Bounds<Integer> MEMBERS =
-            new Bounds<>(3, 1, 100, "a majority of them has to hear each other before any of them serves");
 
     private final Section root;
     private final Path folder;
@@ -38,12 +31,12 @@ final class GridSections {
     }
 
     GridConfig read(Path file) {
-        String grid = root.text("grid", "throughline", Forms.GRID);
-        int partitions = root.number("partitions", PARTITIONS);
-        int members = root.number("members", MEMBERS);
-        boolean strictLease = root.flag("strict-lease", false);
-        boolean resharding = root.flag("resharding", false);
-        Durability durability = root.choice("durability", Durability.STANDBYS);
+        String grid = root.get(Keys.GRID);
+        int partitions = root.get(Keys.PARTITIONS);
+        int members = root.get(Keys.MEMBERS);
+        boolean strictLease = root.get(Keys.STRICT_LEASE);
+        boolean resharding = root.get(Keys.RESHARDING);
+        Durability durability = root.get(Keys.DURABILITY);
         DatabaseConfig database = database();
         MigrationConfig migration = migration(database);
         List<ShardConfig> shards = new ShardsReader().read(root);
@@ -51,8 +44,7 @@ final class GridSections {
             checkEachShardHasPartitions(partitions, shards.size());
         }
         LimitsReader limits = new LimitsReader(root, folder);
-        UndeclaredMaps undeclaredMaps =
-                root.has("undeclared-maps") ? root.choice("undeclared-maps", UndeclaredMaps.REFUSE) : null;
+        UndeclaredMaps undeclaredMaps = root.find(Keys.UNDECLARED_MAPS).orElse(null);
         MapsReader.Maps maps = new MapsReader(
                         root,
                         limits.readFrom(),
@@ -89,19 +81,17 @@ final class GridSections {
     }
 
     private ConsoleConfig console() {
-        Section section = root.section("console");
-        ConsoleConfig console = new ConsoleConfig(
-                section.flag("enabled", ConsoleConfig.DEFAULT.enabled()),
-                section.flag("show-values", ConsoleConfig.DEFAULT.showValues()));
+        Section section = root.section(Keys.CONSOLE);
+        ConsoleConfig console = new ConsoleConfig(section.get(Keys.CONSOLE_ENABLED), section.get(Keys.SHOW_VALUES));
         section.refuseUnknownKeys();
         return console;
     }
 
     private Set<Patch> switchedOff() {
-        Section section = root.section("speed-ups");
+        Section section = root.section(Keys.SPEED_UPS);
         Set<Patch> off = EnumSet.noneOf(Patch.class);
         for (Patch patch : Patch.of(Kind.SPEED_UP)) {
-            if (!section.flag(patch.key(), true)) {
+            if (!section.get(Keys.switchOf(patch))) {
                 off.add(patch);
             }
         }
@@ -110,23 +100,23 @@ final class GridSections {
     }
 
     private DatabaseConfig database() {
-        Section section = root.section("database");
-        String name = section.text("name", "throughline", Forms.IDENTIFIER);
-        DatabaseConfig database = new DatabaseConfig(name, credentials.read(section, "throughline"));
+        Section section = root.section(Keys.DATABASE);
+        String name = section.get(Keys.DATABASE_NAME);
+        DatabaseConfig database = new DatabaseConfig(name, credentials.read(section, Keys.DATABASE_USER));
         section.refuseUnknownKeys();
         return database;
     }
 
     private @Nullable MigrationConfig migration(DatabaseConfig database) {
-        if (!root.has("migration")) {
+        if (!root.has(Keys.MIGRATION)) {
             return null;
         }
-        Section section = root.section("migration");
-        MigrationConfig migration = new MigrationConfig(credentials.read(section, MigrationConfig.OWNER));
+        Section section = root.section(Keys.MIGRATION);
+        MigrationConfig migration = new MigrationConfig(credentials.read(section, Keys.MIGRATION_USER));
         String server = database.credentials().user();
         if (migration.credentials().user().equals(server)) {
             section.problem(
-                    "user",
+                    Keys.MIGRATION_USER,
                     "is " + server + ", as is database.user; the role that serves clients must not be"
                             + " able to change tables");
         }
@@ -137,7 +127,7 @@ final class GridSections {
     private void checkEachShardHasPartitions(int partitions, int shards) {
         if (partitions < shards) {
             root.problem(
-                    "partitions",
+                    Keys.PARTITIONS,
                     partitions + " can't be shared among " + shards + " shards; each needs one partition at least");
         }
     }

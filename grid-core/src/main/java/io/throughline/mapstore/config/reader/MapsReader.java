@@ -1,7 +1,5 @@
 package io.throughline.mapstore.config.reader;
 
-import static java.util.stream.Collectors.joining;
-
 import io.throughline.mapstore.config.EntryTtl;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
@@ -15,39 +13,16 @@ import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.config.WholeMapCalls;
-import io.throughline.mapstore.config.text.Form;
 import io.throughline.mapstore.config.text.Forms;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /** Reads {@code maps} and {@code excluded-maps}. */
 final class MapsReader {
-
-    private static final int MIB = 1024 * 1024;
-    private static final Bounds<Integer> MAX_VALUE_BYTES = new Bounds<>(
-            MIB, 1, 64 * MIB, "a value is in memory on three members and travels in one statement with others");
-
-    /** One such value must always fit. With more, that would raise the limits for calls in the default heap of 512 MB (HeapLimits). */
-    private static final int PLAIN_MAX_VALUE_BYTES = 16 * MIB;
-
-    /** Earlier, what is read much is loaded more than twice as often; later, there is no time to. */
-    private static final Bounds<Double> REFRESH_AHEAD = new Bounds<>(
-            0.0, 0.5, 0.95, "the share of its time to live after which an entry that is read is loaded anew");
-
-    private static final Bounds<Duration> KEEP_FOR = new Bounds<>(
-            Duration.ofHours(6),
-            Duration.ofSeconds(1),
-            Duration.ofDays(30),
-            "an entry stays in memory for this long at most");
-
-    private static final Form EXCLUDED =
-            Form.of("[^*@]+|[^*@]*\\*[^*@]*", "a map's name or a pattern with one *, both without @");
 
     private final Section root;
     private final ReadFrom readFrom;
@@ -62,9 +37,9 @@ final class MapsReader {
         this.shards = shards;
         this.root = root;
         this.readFrom = readFrom;
-        this.wholeMapCalls = root.choice("whole-map-calls", WholeMapCalls.MEMORY);
-        this.entryTtl = root.choice("entry-ttl", EntryTtl.MEMORY);
-        this.semantics = root.choice("semantics", Semantics.CACHE);
+        this.wholeMapCalls = root.get(Keys.WHOLE_MAP_CALLS);
+        this.entryTtl = root.get(Keys.ENTRY_TTL);
+        this.semantics = root.get(Keys.SEMANTICS);
     }
 
     record Maps(List<GridMapConfig> byName, MapPatterns patterns) {}
@@ -77,7 +52,7 @@ final class MapsReader {
             patterns.add(undeclared());
             mapBySchema.put(GridMapConfig.UNDECLARED_SCHEMA, "* (undeclared-maps: store)");
         }
-        Map<String, Section> sections = root.named("maps", "map", Forms.MAP_OR_PATTERN, storeUndeclared);
+        Map<String, Section> sections = root.named(Keys.MAPS, storeUndeclared);
         sections.forEach((name, section) -> {
             GridMapConfig map = map(name, section, sections);
             patterns.forEach(earlier -> refuseTie(root, earlier, map));
@@ -93,7 +68,7 @@ final class MapsReader {
                 GridMapConfig.UNDECLARED_SCHEMA,
                 defaultMaxValueBytes(semantics),
                 readFrom,
-                REFRESH_AHEAD.fallback(),
+                Keys.REFRESH_AHEAD.bounds().fallback(),
                 InitialLoad.NONE,
                 KeyFormat.ANY,
                 MapPattern.ALL,
@@ -110,45 +85,45 @@ final class MapsReader {
         MapPattern other = later.pattern();
         if (one != null && other != null && one.length() == other.length() && one.overlaps(other)) {
             root.problem(
-                    "maps",
+                    Keys.MAPS,
                     earlier.setting() + " and " + later.setting() + " both match the names " + one.and(other)
                             + ", and neither pattern is longer than the other; change or remove one of them");
         }
     }
 
     private static List<String> excluded(Section root) {
-        if (!root.has("excluded-maps")) {
-            return List.of();
-        }
-        List<Section.Item> items =
-                root.items("excluded-maps", "write a list such as [sessions, \"tmp-*\"], or leave the key out");
-        items.forEach(item -> EXCLUDED.objection(item.text()).ifPresent(item::problem));
+        List<Section.Item> items = root.itemsIfAny(Keys.EXCLUDED_MAPS);
+        items.forEach(item -> Keys.EXCLUDED.objection(item.text()).ifPresent(item::problem));
         return items.stream().map(Section.Item::text).toList();
     }
 
     private GridMapConfig map(String name, Section section, Map<String, Section> sections) {
-        if (!section.has("value-format")) {
+        if (!section.has(Keys.VALUE_FORMAT)) {
             section.problem(
-                    "value-format",
-                    "is missing; expected: " + (section.has("table") ? "json, columns" : formats(", ")));
+                    Keys.VALUE_FORMAT,
+                    "is missing; expected: "
+                            + (section.has(Keys.TABLE)
+                                    ? "json, columns"
+                                    : Keys.VALUE_FORMAT.form().rule()));
         }
-        UserTableConfig table = section.has("table") ? new UserTableReader(section, shards).read(name) : null;
+        UserTableConfig table = section.has(Keys.TABLE) ? new UserTableReader(section, shards).read(name) : null;
         ValueFormat format = table == null ? valueFormat(section) : ValueFormat.JSON;
         String schema = table == null ? schema(section, name, sections) : "throughline";
-        int maxValueBytes = section.number("max-value-bytes", MAX_VALUE_BYTES);
-        ReadFrom from = section.choice("read-from", readFrom);
-        double refreshAhead = section.share("refresh-ahead", REFRESH_AHEAD);
-        InitialLoad initialLoad = section.choice("initial-load", InitialLoad.NONE);
-        KeyFormat keyFormat = section.choice("key-format", KeyFormat.TEXT);
+        int maxValueBytes = section.get(Keys.MAX_VALUE_BYTES);
+        ReadFrom from = section.find(Keys.MAP_READ_FROM).orElse(readFrom);
+        double refreshAhead = section.get(Keys.REFRESH_AHEAD);
+        InitialLoad initialLoad = section.get(Keys.INITIAL_LOAD);
+        KeyFormat keyFormat = section.get(Keys.KEY_FORMAT);
         Semantics own = semanticsOf(section);
-        if (!section.has("max-value-bytes")) {
+        if (!section.has(Keys.MAX_VALUE_BYTES)) {
             maxValueBytes = defaultMaxValueBytes(own);
         }
-        WholeMapCalls calls = section.choice("whole-map-calls", defaultWholeMapCalls(own));
-        EntryTtl ttl = section.choice("entry-ttl", defaultEntryTtl(own));
-        OutsideWrites outside = section.choice(
-                "outside-writes", section.has("keep-for") ? OutsideWrites.SEEN_AT_ONCE : OutsideWrites.AFTER_TTL);
-        Duration keepFor = section.has("keep-for") ? section.duration("keep-for", KEEP_FOR) : Duration.ZERO;
+        WholeMapCalls calls = section.find(Keys.MAP_WHOLE_MAP_CALLS).orElse(defaultWholeMapCalls(own));
+        EntryTtl ttl = section.find(Keys.MAP_ENTRY_TTL).orElse(defaultEntryTtl(own));
+        OutsideWrites outside = section.has(Keys.KEEP_FOR)
+                ? section.find(Keys.OUTSIDE_WRITES).orElse(OutsideWrites.SEEN_AT_ONCE)
+                : section.get(Keys.OUTSIDE_WRITES);
+        Duration keepFor = section.get(Keys.KEEP_FOR);
         if (table == null) {
             UserTableReader.refuseKeysIn(section);
         } else {
@@ -158,7 +133,7 @@ final class MapsReader {
         MapPattern pattern = MapPattern.isPattern(name) ? MapPattern.of(name) : null;
         if (pattern != null && initialLoad != InitialLoad.NONE) {
             section.problem(
-                    "initial-load",
+                    Keys.INITIAL_LOAD,
                     "is not supported for a pattern; declare the map by its name, or call loadAll on it");
         }
         GridMapConfig map = new GridMapConfig(
@@ -186,10 +161,10 @@ final class MapsReader {
     }
 
     private Semantics semanticsOf(Section section) {
-        Semantics own = section.choice("semantics", semantics);
-        if (own == Semantics.PLAIN && section.has("table")) {
+        Semantics own = section.find(Keys.MAP_SEMANTICS).orElse(semantics);
+        if (own == Semantics.PLAIN && section.has(Keys.TABLE)) {
             section.problem(
-                    "semantics",
+                    Keys.MAP_SEMANTICS,
                     "is plain, so evict and destroy would delete rows of your table; set semantics: cache for this map");
             return Semantics.CACHE;
         }
@@ -197,7 +172,9 @@ final class MapsReader {
     }
 
     private static int defaultMaxValueBytes(Semantics ofMap) {
-        return ofMap == Semantics.PLAIN ? PLAIN_MAX_VALUE_BYTES : MAX_VALUE_BYTES.fallback();
+        return ofMap == Semantics.PLAIN
+                ? Keys.PLAIN_MAX_VALUE_BYTES
+                : Keys.MAX_VALUE_BYTES.bounds().fallback();
     }
 
     private WholeMapCalls defaultWholeMapCalls(Semantics ofMap) {
@@ -211,76 +188,70 @@ final class MapsReader {
     private static void refuseWhatIsNotPlain(Section section, GridMapConfig map) {
         String conflict = "does not go with semantics: plain; remove it, or set semantics: cache for this map";
         if (!map.isScanned()) {
-            section.problem("whole-map-calls", conflict);
+            section.problem(Keys.MAP_WHOLE_MAP_CALLS, conflict);
         }
         if (!map.rowsExpire()) {
-            section.problem("entry-ttl", conflict);
+            section.problem(Keys.MAP_ENTRY_TTL, conflict);
         }
         if (map.keepsEntries()) {
-            section.problem("keep-for", conflict);
+            section.problem(Keys.KEEP_FOR, conflict);
         }
         if (map.refreshAhead() > 0) {
-            section.problem("refresh-ahead", conflict);
+            section.problem(Keys.REFRESH_AHEAD, conflict);
         }
     }
 
     private static void refuseWhatCannotBeKept(Section section, GridMapConfig map) {
         if (!map.isWatched()) {
             section.problem(
-                    "keep-for",
+                    Keys.KEEP_FOR,
                     "needs outside-writes: seen-at-once, or a change by SQL would stay unseen for that long");
         }
         if (map.readFrom() != ReadFrom.PRIMARY) {
             // A commit with synchronous_commit = off is visible, and so is evicted, before any standby has it.
             section.problem(
-                    "keep-for",
+                    Keys.KEEP_FOR,
                     "needs read-from: primary for this map, because an old row from a standby would be kept");
         }
         if (map.refreshAhead() > 0) {
-            section.problem("keep-for", "makes refresh-ahead needless; remove one of them");
+            section.problem(Keys.KEEP_FOR, "makes refresh-ahead needless; remove one of them");
         }
         if (map.rowsExpire()) {
-            section.problem("keep-for", "does not go with entry-ttl: row; set entry-ttl: memory for this map");
+            section.problem(Keys.KEEP_FOR, "does not go with entry-ttl: row; set entry-ttl: memory for this map");
         }
     }
 
     private static void refuseWhatNeedsOurColumns(Section section, EntryTtl ttl, InitialLoad initialLoad) {
         if (ttl == EntryTtl.ROW) {
             section.problem(
-                    "entry-ttl",
+                    Keys.MAP_ENTRY_TTL,
                     "is row, which would need a new column in your table; set entry-ttl: memory for this map");
         }
         if (initialLoad == InitialLoad.RECENT) {
             section.problem(
-                    "initial-load", "is recent, but your table does not say when a row was written; use all or none");
+                    Keys.INITIAL_LOAD,
+                    "is recent, but your table does not say when a row was written; use all or none");
         }
     }
 
     private static ValueFormat valueFormat(Section section) {
-        Form form = Form.of(formats("|"), formats(", "));
-        return section.text("value-format", form)
-                .map(text -> ValueFormat.valueOf(text.toUpperCase(Locale.ROOT)))
+        return section.find(Keys.VALUE_FORMAT, Keys.VALUE_FORMAT.form())
+                .map(Keys.VALUE_FORMAT::constant)
                 .orElse(ValueFormat.TEXT);
     }
 
-    private static String formats(String separator) {
-        return Arrays.stream(ValueFormat.values())
-                .map(format -> format.name().toLowerCase(Locale.ROOT))
-                .collect(joining(separator));
-    }
-
     private String schema(Section section, String map, Map<String, Section> sections) {
-        Optional<String> given = section.text("schema", Forms.SCHEMA);
+        Optional<String> given = section.find(Keys.SCHEMA);
         String standIn = MapDeclaration.defaultSchema(map);
         if (!MapPattern.isPattern(map)
-                && !section.has("schema")
+                && !section.has(Keys.SCHEMA)
                 && !standIn.equals(map)
                 && takesItsName(standIn, sections)) {
             standIn = map; // The map that is named like the schema keeps it, wherever it stands in the file.
         }
-        if (!section.has("schema") && Forms.MAP_OR_PATTERN.allows(map) && !Forms.SCHEMA.allows(standIn)) {
+        if (!section.has(Keys.SCHEMA) && Forms.MAP_OR_PATTERN.allows(map) && !Forms.SCHEMA.allows(standIn)) {
             section.problem(
-                    "schema",
+                    Keys.SCHEMA,
                     "is missing, and the map's name can't stand in for it; expected: " + Forms.SCHEMA.rule()
                             + "; for example schema: "
                             + MapDeclaration.freeSchema(
@@ -290,7 +261,7 @@ final class MapsReader {
         String other = mapBySchema.putIfAbsent(schema, map);
         if (other != null) {
             section.problem(
-                    "schema",
+                    Keys.SCHEMA,
                     "is " + schema + ", which is the schema of map " + other
                             + " already; each map needs a schema of its own");
         }
@@ -299,6 +270,6 @@ final class MapsReader {
 
     private static boolean takesItsName(String map, Map<String, Section> sections) {
         Section section = sections.get(map);
-        return section != null && !section.has("schema") && !section.has("table");
+        return section != null && !section.has(Keys.SCHEMA) && !section.has(Keys.TABLE);
     }
 }

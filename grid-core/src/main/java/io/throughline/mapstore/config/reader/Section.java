@@ -1,5 +1,14 @@
 package io.throughline.mapstore.config.reader;
 
+import io.throughline.mapstore.config.reader.Key.Block;
+import io.throughline.mapstore.config.reader.Key.Choice;
+import io.throughline.mapstore.config.reader.Key.Flag;
+import io.throughline.mapstore.config.reader.Key.Named;
+import io.throughline.mapstore.config.reader.Key.Share;
+import io.throughline.mapstore.config.reader.Key.Text;
+import io.throughline.mapstore.config.reader.Key.Texts;
+import io.throughline.mapstore.config.reader.Key.Time;
+import io.throughline.mapstore.config.reader.Key.Whole;
 import io.throughline.mapstore.config.reader.YamlNode.Mapping;
 import io.throughline.mapstore.config.reader.YamlNode.Scalar;
 import io.throughline.mapstore.config.reader.YamlNode.ScalarKind;
@@ -7,14 +16,11 @@ import io.throughline.mapstore.config.reader.YamlNode.Sequence;
 import io.throughline.mapstore.config.text.Form;
 import io.throughline.mapstore.config.text.KnownKeys;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -22,54 +28,56 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One block of keys of throughline.yaml. It is read key by key; whatever is wrong goes to {@link Problems} and reading
- * goes on with a stand-in, so that one run finds everything. Which keys are known follows from which were asked for.
+ * goes on with a stand-in, so that one run finds everything.
  */
 final class Section {
 
     private final String path;
     private final Mapping mapping;
     private final Problems problems;
-    private final Set<String> known = new LinkedHashSet<>();
+    private final Block declared;
 
-    Section(String path, Mapping mapping, Problems problems) {
+    Section(String path, Block declared, Mapping mapping, Problems problems) {
+        this.declared = declared;
         this.path = path;
         this.mapping = mapping;
         this.problems = problems;
     }
 
-    String pathOf(String key) {
-        return path.isEmpty() ? key : path + "." + key;
+    private String pathOf(String name) {
+        return path.isEmpty() ? name : path + "." + name;
     }
 
-    boolean has(String key) {
-        known.add(key);
-        return mapping.entries().containsKey(key);
+    boolean has(Key key) {
+        return node(key) != null;
     }
 
     /** Notes a mistake at this key, or at the block itself if the key is absent. */
-    void problem(String key, String text) {
-        YamlNode node = mapping.entries().get(key);
-        problems.add(node == null ? mapping.line() : node.line(), pathOf(key), text);
+    void problem(Key key, String text) {
+        problem(Objects.requireNonNullElse(node(key), mapping), pathOf(key.name()), text);
     }
 
     private void problem(YamlNode node, String nodePath, String text) {
         problems.add(node.line(), nodePath, text);
     }
 
-    private @Nullable YamlNode node(String key) {
-        known.add(key);
-        return mapping.entries().get(key);
+    private @Nullable YamlNode node(Key key) {
+        return mapping.entries().get(key.name());
     }
 
-    /** The text at this key if it has the form; the fallback if the key is absent. */
-    String text(String key, String fallback, Form form) {
-        return text(key, form).orElse(fallback);
+    /** For a key that has a default. */
+    String get(Text key) {
+        return find(key).orElse(Objects.requireNonNull(key.fallback()));
+    }
+
+    Optional<String> find(Text key) {
+        return find(key, key.form());
     }
 
     /** The text at this key if it has the form; empty if it hasn't, which is then reported, or if the key is absent. */
-    Optional<String> text(String key, Form form) {
+    Optional<String> find(Key key, Form form) {
         YamlNode node = node(key);
-        Optional<String> text = node == null ? Optional.empty() : text(node, pathOf(key));
+        Optional<String> text = node == null ? Optional.empty() : text(node, pathOf(key.name()));
         text.flatMap(form::objection).ifPresent(objection -> problem(key, objection));
         return text.filter(form::allows);
     }
@@ -86,7 +94,8 @@ final class Section {
     }
 
     /** {@code true} or {@code false}, which is what all versions of YAML agree on. */
-    boolean flag(String key, boolean fallback) {
+    boolean get(Flag key) {
+        boolean fallback = key.fallback();
         YamlNode node = node(key);
         if (node == null) {
             return fallback;
@@ -100,24 +109,22 @@ final class Section {
         return fallback;
     }
 
-    /** One of an enum's names, in lower case. */
-    <E extends Enum<E>> E choice(String key, E fallback) {
-        List<String> names = Arrays.stream(fallback.getDeclaringClass().getEnumConstants())
-                .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-                .toList();
-        if (node(key) instanceof Scalar scalar
-                && (scalar.kind() == ScalarKind.BOOLEAN || scalar.kind() == ScalarKind.NUMBER)) {
-            problem(key, "is " + scalar.describe() + "; expected: " + String.join(", ", names));
-            return fallback;
-        }
-        return text(key, Form.of(String.join("|", names), String.join(", ", names)))
-                .map(text -> Enum.valueOf(
-                        fallback.getDeclaringClass(),
-                        text.toUpperCase(Locale.ROOT).replace('-', '_')))
-                .orElse(fallback);
+    /** For a key that has a default. */
+    <E extends Enum<E>> E get(Choice<E> key) {
+        return find(key).orElse(Objects.requireNonNull(key.fallback()));
     }
 
-    int number(String key, Bounds<Integer> bounds) {
+    <E extends Enum<E>> Optional<E> find(Choice<E> key) {
+        if (node(key) instanceof Scalar scalar
+                && (scalar.kind() == ScalarKind.BOOLEAN || scalar.kind() == ScalarKind.NUMBER)) {
+            problem(key, "is " + scalar.describe() + "; expected: " + key.form().rule());
+            return Optional.empty();
+        }
+        return find(key, key.form()).map(key::constant);
+    }
+
+    int get(Whole key) {
+        Bounds<Integer> bounds = key.bounds();
         YamlNode node = node(key);
         if (node == null) {
             return bounds.fallback();
@@ -144,8 +151,8 @@ final class Section {
         return plain ? Optional.of(Integer.valueOf(((Scalar) node).text())) : Optional.empty();
     }
 
-    /** A part of a whole, such as 0.8. The fallback is none that could be given. */
-    double share(String key, Bounds<Double> bounds) {
+    double get(Share key) {
+        Bounds<Double> bounds = key.bounds();
         YamlNode node = node(key);
         if (node == null) {
             return bounds.fallback();
@@ -163,14 +170,20 @@ final class Section {
         return bounds.fallback();
     }
 
-    Duration duration(String key, Bounds<Duration> bounds) {
+    Duration get(Time key) {
+        Bounds<Duration> bounds = key.bounds();
         YamlNode node = node(key);
         if (node == null) {
-            return bounds.fallback();
+            return key.optional() ? Duration.ZERO : bounds.fallback();
         }
         Optional<Duration> duration =
                 node instanceof Scalar scalar ? DurationText.parse(scalar.text()) : Optional.empty();
-        if (duration.isEmpty()) {
+        if (key.wholeSeconds() && node instanceof Scalar scalar && scalar.text().endsWith("ms")) {
+            problem(
+                    key,
+                    "is " + node.describe() + " where whole seconds are expected, such as "
+                            + DurationText.format(bounds.fallback()) + ": the PostgreSQL driver counts in them");
+        } else if (duration.isEmpty()) {
             problem(
                     key,
                     "is " + node.describe() + " where a time with its unit is expected, such as "
@@ -183,20 +196,8 @@ final class Section {
         return bounds.fallback();
     }
 
-    /** As {@link #duration}, for what can't be told apart below a second. */
-    Duration wholeSeconds(String key, Bounds<Duration> bounds) {
-        if (node(key) instanceof Scalar scalar && scalar.text().endsWith("ms")) {
-            problem(
-                    key,
-                    "is " + scalar.describe() + " where whole seconds are expected, such as "
-                            + DurationText.format(bounds.fallback()) + ": the PostgreSQL driver counts in them");
-            return bounds.fallback();
-        }
-        return duration(key, bounds);
-    }
-
     private <T extends Comparable<T>> void outside(
-            String key, String found, Bounds<T> bounds, Function<T, String> format) {
+            Key key, String found, Bounds<T> bounds, Function<T, String> format) {
         problem(
                 key,
                 found + " is outside " + format.apply(bounds.min()) + " to " + format.apply(bounds.max()) + ": "
@@ -204,30 +205,28 @@ final class Section {
     }
 
     /** The block at this key; an empty one if the key is absent. */
-    Section section(String key) {
+    Section section(Block key) {
         YamlNode node = node(key);
+        String keyPath = pathOf(key.name());
         return new Section(
-                pathOf(key),
-                node == null ? absent() : block(node, pathOf(key), "; to take the defaults leave it out"),
+                keyPath,
+                key,
+                node == null ? absent() : block(node, keyPath, "; to take the defaults leave it out"),
                 problems);
     }
 
     /** The blocks below this key by the names that the operator gave them, in the file's order. */
-    Map<String, Section> named(String key, String what, Form form) {
-        return named(key, what, form, false);
-    }
-
-    Map<String, Section> named(String key, String what, Form form, boolean mayBeEmpty) {
+    Map<String, Section> named(Named key, boolean mayBeEmpty) {
         Map<String, Section> sections = new LinkedHashMap<>();
         YamlNode names = node(key);
-        Mapping block = names == null ? absent() : block(names, pathOf(key), "");
+        Mapping block = names == null ? absent() : block(names, pathOf(key.name()), "");
         if (block.entries().isEmpty() && !mayBeEmpty) {
-            problem(key, "names no " + what + "; at least one is needed");
+            problem(key, "names no " + key.each().name() + "; at least one is needed");
         }
         block.entries().forEach((name, node) -> {
-            String namePath = pathOf(key) + "." + name;
-            form.objection(name).ifPresent(objection -> problem(node, namePath, "this name " + objection));
-            sections.put(name, new Section(namePath, block(node, namePath, ""), problems));
+            String namePath = pathOf(key.name()) + "." + name;
+            key.names().objection(name).ifPresent(objection -> problem(node, namePath, "this name " + objection));
+            sections.put(name, new Section(namePath, key.each(), block(node, namePath, ""), problems));
         });
         return sections;
     }
@@ -244,21 +243,22 @@ final class Section {
         return new Mapping(node.line(), Map.of());
     }
 
-    /**
-     * Text items, at least one; each comes with its place, as {@code hosts[0]} is reported by itself.
-     *
-     * @param remedy ends the error's sentence if there are none
-     */
-    List<Item> items(String key, String remedy) {
+    /** As {@link #items}, but the key may be absent. */
+    List<Item> itemsIfAny(Texts key) {
+        return has(key) ? items(key) : List.of();
+    }
+
+    /** Text items, at least one; each comes with its place, as {@code hosts[0]} is reported by itself. */
+    List<Item> items(Texts key) {
         YamlNode node = node(key);
         List<YamlNode> items = node instanceof Sequence sequence ? sequence.items() : List.of();
         if (items.isEmpty()) {
             String found =
                     node == null ? "is missing" : node instanceof Sequence ? "is empty" : "is " + node.describe();
-            problem(key, found + "; " + remedy);
+            problem(key, found + "; " + key.remedy());
         }
         return IntStream.range(0, items.size())
-                .mapToObj(index -> item(items.get(index), pathOf(key) + "[" + index + "]"))
+                .mapToObj(index -> item(items.get(index), pathOf(key.name()) + "[" + index + "]"))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -275,15 +275,15 @@ final class Section {
         }
     }
 
-    /** Call it after everything was asked for. */
     void refuseUnknownKeys() {
-        for (String key : mapping.entries().keySet()) {
-            if (!known.contains(key)) {
-                String meant = KnownKeys.nearest(key, known)
+        List<String> known = declared.keys().stream().map(Key::name).toList();
+        mapping.entries().forEach((name, node) -> {
+            if (!known.contains(name)) {
+                String meant = KnownKeys.nearest(name, known)
                         .map(near -> "did you mean " + near + "? ")
                         .orElse("");
-                problem(key, "unknown key; " + meant + "known here: " + String.join(", ", known));
+                problem(node, pathOf(name), "unknown key; " + meant + "known here: " + String.join(", ", known));
             }
-        }
+        });
     }
 }

@@ -3,11 +3,8 @@ package io.throughline.mapstore.config.reader;
 import io.throughline.mapstore.config.AddressRange;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.SecurityConfig.Certificates;
-import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.mapstore.config.SecurityConfig.StructureRights;
-import io.throughline.mapstore.config.text.Form;
-import io.throughline.mapstore.config.text.Forms;
-import io.throughline.tls.GridTls;
+import io.throughline.mapstore.config.reader.Key.Texts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads the block {@code security}. Stateless. */
 final class SecurityReader {
 
-    private static final Form DNS_NAME = Form.of("[A-Za-z0-9][A-Za-z0-9.-]{0,252}", "a DNS name without a wildcard");
-
     private SecurityReader() {}
 
     /**
@@ -28,13 +23,13 @@ final class SecurityReader {
      * @param folder paths are relative to it
      */
     static @Nullable SecurityConfig read(Section root, Path folder) {
-        if (!root.has("security")) {
+        if (!root.has(Keys.SECURITY)) {
             return null;
         }
-        Section section = root.section("security");
+        Section section = root.section(Keys.SECURITY);
         SecurityConfig security = new SecurityConfig(
-                section.choice("mode", Mode.REQUIRE),
-                certificates(section.section("tls"), folder),
+                section.get(Keys.MODE),
+                certificates(section.section(Keys.MEMBER_TLS), folder),
                 plainClients(section),
                 structures(section));
         section.refuseUnknownKeys();
@@ -43,20 +38,17 @@ final class SecurityReader {
 
     private static Certificates certificates(Section section, Path folder) {
         Certificates files = new Certificates(
-                folder.resolve(section.text("authority", "tls/ca.pem", Forms.FILE))
-                        .normalize(),
-                folder.resolve(section.text("certificate", "tls/member.pem", Forms.FILE))
-                        .normalize(),
-                folder.resolve(section.text("key", "tls/member.key", Forms.FILE))
-                        .normalize(),
-                section.text("member-name", GridTls.DEFAULT_MEMBER_NAME, DNS_NAME));
+                folder.resolve(section.get(Keys.AUTHORITY)).normalize(),
+                folder.resolve(section.get(Keys.CERTIFICATE)).normalize(),
+                folder.resolve(section.get(Keys.PRIVATE_KEY)).normalize(),
+                section.get(Keys.MEMBER_NAME));
         section.refuseUnknownKeys();
         return files;
     }
 
     private static List<AddressRange> plainClients(Section section) {
         List<AddressRange> ranges = new ArrayList<>();
-        for (Section.Item item : items(section, "plain-clients", "IP addresses")) {
+        for (Section.Item item : section.itemsIfAny(Keys.PLAIN_CLIENTS)) {
             AddressRange.parse(item.text())
                     .ifPresentOrElse(
                             ranges::add,
@@ -68,20 +60,14 @@ final class SecurityReader {
 
     private static List<StructureRights> structures(Section section) {
         List<StructureRights> structures = new ArrayList<>();
-        section.named("structures", "structure", Forms.MAP_OR_PATTERN, true).forEach((name, rights) -> {
-            structures.add(new StructureRights(name, roles(rights, "read"), roles(rights, "write")));
+        section.named(Keys.STRUCTURES, true).forEach((name, rights) -> {
+            structures.add(new StructureRights(name, roles(rights, Keys.READERS), roles(rights, Keys.WRITERS)));
             rights.refuseUnknownKeys();
         });
         return structures;
     }
 
-    private static Set<String> roles(Section section, String key) {
-        return items(section, key, "PostgreSQL roles").stream()
-                .map(Section.Item::text)
-                .collect(Collectors.toSet());
-    }
-
-    private static List<Section.Item> items(Section section, String key, String what) {
-        return section.has(key) ? section.items(key, "list " + what + " in [ ], or leave it out") : List.of();
+    private static Set<String> roles(Section section, Texts key) {
+        return section.itemsIfAny(key).stream().map(Section.Item::text).collect(Collectors.toSet());
     }
 }

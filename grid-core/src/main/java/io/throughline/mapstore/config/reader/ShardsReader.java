@@ -3,7 +3,6 @@ package io.throughline.mapstore.config.reader;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.HostSyntax;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.config.text.Forms;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,17 +12,14 @@ import java.util.Map;
 /** Reads {@code shards}. */
 final class ShardsReader {
 
-    private static final String REMEDY =
-            "list the primary and its standbys, such as [\"db1:5432\", \"db2:5432\", \"db3:5432\"]";
-
     private final Map<String, String> shardByHost = new HashMap<>();
 
     List<ShardConfig> read(Section root) {
         List<ShardConfig> shards = new ArrayList<>();
-        root.named("shards", "shard", Forms.SHARD).forEach((name, section) -> shards.add(shard(name, section)));
+        root.named(Keys.SHARDS, false).forEach((name, section) -> shards.add(shard(name, section)));
         if (shards.size() > ShardConfig.MOST_SHARDS) {
             root.problem(
-                    "shards",
+                    Keys.SHARDS,
                     "names " + shards.size() + " shards; " + ShardConfig.MOST_SHARDS + " at most, as every member"
                             + " holds a pool of connections to each");
         }
@@ -37,10 +33,10 @@ final class ShardsReader {
     }
 
     private List<HostAndPort> hosts(Section section, String shard) {
-        List<Section.Item> items = section.items("hosts", REMEDY);
+        List<Section.Item> items = section.items(Keys.HOSTS);
         if (items.size() > ShardConfig.MOST_HOSTS) {
             section.problem(
-                    "hosts",
+                    Keys.HOSTS,
                     "names " + items.size() + " hosts; " + ShardConfig.MOST_HOSTS
                             + " at most, as each is tried in turn when the primary is looked for");
         }

@@ -1,6 +1,6 @@
 package io.throughline.mapstore.config.text;
 
-/** The texts that throughline.yaml holds. throughline.schema.json states the same patterns. */
+/** The texts that throughline.yaml holds. The JSON schema and the Python client get these patterns, so they use no syntax that only Java has. */
 public final class Forms {
 
     public static final Form GRID =

@@ -1,10 +1,8 @@
 package io.throughline.mapstore.config.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -14,12 +12,8 @@ import io.throughline.mapstore.GridConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,53 +28,17 @@ class SettingsSchemaTest {
     @TempDir
     Path temp;
 
+    /** A key that is declared and never read would be accepted and ignored. */
     @Test
-    void every_key_that_one_knows_is_known_to_the_other() throws IOException {
-        JsonNode properties = new ObjectMapper().readTree(SCHEMA.toFile()).path("properties");
-        Map<String, List<String>> schemaKeys = new LinkedHashMap<>();
-        schemaKeys.put("?", names(properties));
-        for (String block : List.of("database", "migration", "connections", "write", "read")) {
-            schemaKeys.put(block + ".?", names(properties.path(block).path("properties")));
+    void every_declared_key_is_read() {
+        for (String path : GeneratedFiles.byPath().keySet()) {
+            String name = path.replace('*', 'x');
+            String yaml = "{" + name.replace(".", ": {") + ": [[]]" + "}".repeat(name.split("\\.").length);
+            String withTable = name.startsWith("maps.x.columns") ? yaml.replaceFirst("x: \\{", "x: {table: t, ") : yaml;
+
+            assertThatThrownBy(() -> new SettingsFolder(temp).read(withTable))
+                    .hasMessageFindingMatch(Pattern.quote(name) + "(\\[0])?: (is a list|holds a list|applies only)");
         }
-        for (String block : List.of("shards", "maps")) {
-            schemaKeys.put(
-                    block + ".x.?",
-                    names(properties.path(block).path("additionalProperties").path("properties")));
-        }
-
-        assertThat(keysThatTheReaderKnows()).containsExactlyInAnyOrderEntriesOf(schemaKeys);
-    }
-
-    private static List<String> names(JsonNode properties) {
-        return StreamSupport.stream(properties.properties().spliterator(), false)
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
-    }
-
-    /** It names them where it refuses one. */
-    private Map<String, List<String>> keysThatTheReaderKnows() {
-        GridConfigException refusal =
-                catchThrowableOfType(GridConfigException.class, () -> new SettingsFolder(temp).read("""
-                                "?": 1
-                                database: {"?": 1}
-                                migration: {"?": 1}
-                                connections: {"?": 1}
-                                write: {"?": 1}
-                                read: {"?": 1}
-                                shards: {x: {"?": 1}}
-                                maps: {x: {"?": 1}}
-                                """));
-        Map<String, List<String>> keys = new LinkedHashMap<>();
-        Pattern.compile("line \\d+, (\\S*\\?): unknown key; known here: (.*)")
-                .matcher(refusal.getMessage())
-                .results()
-                .forEach(line -> keys.put(line.group(1), sortedKeys(line)));
-        return keys;
-    }
-
-    private static List<String> sortedKeys(MatchResult line) {
-        return Pattern.compile(", ").splitAsStream(line.group(2)).sorted().toList();
     }
 
     @Test
@@ -96,35 +54,9 @@ class SettingsSchemaTest {
                 .matcher(shipped)
                 .replaceAll("$1$2");
 
-        assertThat(spelledOut).contains("\n  lanes: 2").contains("\n    schema: kv");
+        assertThat(spelledOut).contains("\npartitions: 271").contains("\n    schema: kv");
         assertThat(schemaErrors(spelledOut)).isEmpty();
         assertThat(new SettingsFolder(temp).read(spelledOut)).isEqualTo(new SettingsFolder(temp).read(shipped));
-    }
-
-    @Test
-    void the_defaults_that_the_schema_shows_are_the_readers() throws IOException {
-        JsonNode properties = new ObjectMapper().readTree(SCHEMA.toFile()).path("properties");
-        StringBuilder spelledOut = new StringBuilder(SettingsFolder.SHORTEST);
-        for (String block : List.of("connections", "write", "read", "attempts", "fallback", "console")) {
-            spelledOut.append(block).append(":\n");
-            properties.path(block).path("properties").properties().stream()
-                    .filter(property -> !defaultOf(property.getValue()).isEmpty())
-                    .forEach(property -> spelledOut
-                            .append("  " + property.getKey() + ": ")
-                            .append(defaultOf(property.getValue()) + "\n"));
-        }
-
-        assertThat(new SettingsFolder(temp).read(spelledOut.toString()))
-                .isEqualTo(new SettingsFolder(temp).read(SettingsFolder.SHORTEST));
-    }
-
-    private static String defaultOf(JsonNode property) {
-        String definition = property.path("$ref").asText("").replace("#/$defs/", "");
-        return switch (definition) {
-            case "queueLimit" -> "20000";
-            case "batchLimit" -> "256";
-            default -> property.path("default").asText();
-        };
     }
 
     @ParameterizedTest
