@@ -36,4 +36,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The suites keep the cores busy, which would stretch the stalls of other modules' tests (.ci/test-modules.py). -->
+    <profile>
+      <id>faults</id>
+      <properties>
+        <tests.apart>*</tests.apart>
+      </properties>
+    </profile>
+  </profiles>
 </project>

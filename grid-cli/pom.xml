@@ -10,6 +10,11 @@
   <name>Throughline command line</name>
   <description>The ./grid command.</description>
 
+  <properties>
+    <!-- These tests stop and start grids on the usual ports, which another module's grid would take meanwhile (.ci/test-modules.py). -->
+    <tests.apart>clients/python torture bench examples/tests docker/tests</tests.apart>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId></dependency>

@@ -31,5 +31,12 @@
         <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <!-- A torture keeps the cores busy, which would stretch the stalls of other modules' tests (.ci/test-modules.py). -->
+    <profile>
+      <id>faults</id>
+      <properties>
+        <tests.apart>*</tests.apart>
+      </properties>
+    </profile>
   </profiles>
 </project>
