@@ -7,11 +7,14 @@ import threading
 import time
 from pathlib import Path
 
+import pytest
 import throughline
 
 from conftest import fresh_key
 from grid_under_test import GridUnderTest
 from shards import Shards
+
+pytestmark = pytest.mark.soak
 
 SECONDS = 12
 COUNTERS = 5

@@ -25,6 +25,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -144,6 +145,7 @@ class EnablingTest {
     }
 
     @Test
+    @Tag("soak")
     void a_half_finished_enable_is_resumed_under_load_and_ends_only_the_sessions_of_clients(GridDatabase database)
             throws Exception {
         GridConfig config = Throughline.migrate(database.settings(), null);

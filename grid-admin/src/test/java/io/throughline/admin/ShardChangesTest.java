@@ -261,6 +261,7 @@ class ShardChangesTest {
     }
 
     @Test
+    @Tag("soak")
     void a_new_shard_gets_its_database_through_a_pooler() throws Exception {
         GridConfig config = create(first);
         changes(config).enable(false).apply();

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A secure member with all kinds of map starts on one shard, gets another, and loses the first. */
 @ExtendWith(SharedShards.class)
-@Tag("slow")
+@Tag("soak")
 class ChangingShardsTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

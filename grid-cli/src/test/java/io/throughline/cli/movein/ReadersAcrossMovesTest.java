@@ -64,7 +64,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("soak")
 class ReadersAcrossMovesTest {
 
     private static final List<Integer> MOVED = List.of(0, 4);

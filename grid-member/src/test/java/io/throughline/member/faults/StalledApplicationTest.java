@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * their old value lands on the newest one of every key.
  */
 @ExtendWith(SharedGrid.Once.class)
-@Tag("faults")
+@Tag("soak")
 class StalledApplicationTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

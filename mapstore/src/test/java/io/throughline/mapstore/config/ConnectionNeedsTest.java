@@ -40,6 +40,7 @@ class ConnectionNeedsTest {
     private static final String CLIENT = "throughline resilient client";
 
     @Test
+    @Tag("soak")
     void a_grid_without_options_opens_only_its_pools(GridDatabase database) {
         assertOpensWhatIsCounted(database, "");
     }

@@ -38,6 +38,7 @@ class MemoryOnlyMapsTest {
     }
 
     @Test
+    @Tag("soak")
     void where_memory_was_chosen_nothing_is_reported(GridDatabase database) {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> "undeclared-maps: memory\n" + yaml)) {
             use(grid.member(0));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Members join and leave in order, again and again, while a client with retries puts without a pause. */
-@Tag("faults")
+@Tag("soak")
 @ExtendWith(SharedShards.class)
 class ComingAndGoingTest {
 
@@ -43,7 +43,6 @@ class ComingAndGoingTest {
     }
 
     @Test
-    @Tag("soak")
     void the_same_holds_for_twenty_rounds(GridDatabase database) throws Exception {
         comeAndGo(database, 20);
     }

@@ -154,6 +154,7 @@ class ChangeFeedTest {
     }
 
     @Test
+    @Tag("soak")
     void a_cascade_of_a_members_own_delete_is_seen() {
         IMap<Integer, HazelcastJsonValue> parents = withKeptRow("parents", 1);
         shop.execute("INSERT INTO shop.children VALUES (1, 1)");
@@ -180,6 +181,7 @@ class ChangeFeedTest {
     }
 
     @Test
+    @Tag("soak")
     void a_write_to_one_partition_of_a_table_is_seen_also_in_a_new_one() {
         shop.execute(
                 "CREATE TABLE shop.high_parts PARTITION OF shop.parts FOR VALUES FROM (10) TO (20); INSERT INTO shop.parts VALUES (11, 'old')");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Kept entries whose partitions move between shards. The sampler would mend a missed change too, so it must find none. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("soak")
 class KeptMoveTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

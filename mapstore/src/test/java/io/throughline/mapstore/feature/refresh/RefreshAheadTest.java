@@ -349,6 +349,7 @@ class RefreshAheadTest {
     }
 
     @Test
+    @Tag("soak")
     void while_its_shard_is_down_a_value_is_there_until_it_expires(GridDatabase other) throws IOException {
         Node primary = other.shards().shard(SHARD).primary();
         Map<String, List<String>> hosts = new TreeMap<>(other.hosts());
