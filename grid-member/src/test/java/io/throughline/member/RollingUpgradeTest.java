@@ -1,5 +1,6 @@
 package io.throughline.member;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,22 +10,36 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.admin.ShardChanges;
+import io.throughline.admin.move.MoveOptions;
+import io.throughline.admin.move.Mover;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
+import io.throughline.localpostgres.Secrets;
 import io.throughline.localpostgres.Shard;
+import io.throughline.mapstore.config.Credentials;
+import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.pages.MemberPages;
+import io.throughline.tls.GridTls;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -34,13 +49,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members of earlier releases and of this one are one cluster for as long as a rolling restart takes. */
+/**
+ * Members of earlier releases and of this one are one cluster for as long as a rolling restart takes. Each release has to be compiled, so CI
+ * upgrades only the newest one, and the soak the others.
+ */
 @ExtendWith(SharedGrid.Once.class)
 @Tag("faults")
 class RollingUpgradeTest {
 
     private static final int MEMBERS = 3;
     private static final String DATABASE = "rolling";
+    private static final String SECURITY_ROLES =
+            "throughline_admin, throughline_admins, throughline_monitors, throughline_processors, throughline_users";
     private static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
     private final GridFolder folder = GridFolder.create(MEMBERS);
@@ -67,11 +87,49 @@ class RollingUpgradeTest {
         members.forEach(MemberProcess::kill);
         for (Shard shard : beside.shards().shards()) {
             beside.sql(shard.name()).update("DROP DATABASE IF EXISTS " + DATABASE + " WITH (FORCE)");
+            beside.sql(shard.name()).update("DROP ROLE IF EXISTS " + SECURITY_ROLES);
         }
         folder.close();
     }
 
     @Test
+    void a_secure_grid_of_0_3_0_serves_each_kind_of_map_and_moves_partitions_while_it_is_upgraded(
+            @TempDir Path temporary) throws Exception {
+        List<Path> version030 = EarlierRelease.VERSION_0_3_0.buildIn(temporary);
+        assertHasOnlyItsOwnClasses(version030);
+        TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
+        folder.keepWhatTheFirstReleaseKnows();
+        Files.writeString(settings(), "  notes: {value-format: text, semantics: plain}\n", APPEND);
+        tables.declareIn(settings());
+        ClientConfig administrator = secureWith(version030);
+        start(version030);
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(administrator);
+        try (Load load = new Load(client.getMap("kv"))) {
+            tables.write(client);
+            changeThePlainMap(client);
+
+            restart(1, folder.member(1));
+            enable().apply();
+            moveHalfOfTheFirstShard();
+            tables.assertWritten(client);
+            tables.write(client);
+            tables.assertChangesBySqlAreSeen(client);
+            changeThePlainMap(client);
+            assertEachMemberOffersItsPages(client);
+
+            restart(2, folder.member(2));
+            changeThePlainMap(client);
+            restart(3, folder.member(3));
+            tables.assertWritten(client);
+            changeThePlainMap(client);
+            load.assertAllWritten();
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    @Test
+    @Tag("soak")
     void a_grid_of_earlier_releases_is_restarted_member_by_member(@TempDir Path temporary) throws Exception {
         List<Path> firstRelease = EarlierRelease.FIRST.buildIn(temporary);
         List<Path> version010 = EarlierRelease.VERSION_0_1_0.buildIn(temporary);
@@ -107,11 +165,12 @@ class RollingUpgradeTest {
 
     /** Releases before 0.2.0 refuse these maps, so they cannot be part of the other test's cluster. */
     @Test
+    @Tag("soak")
     void a_grid_of_0_2_0_serves_each_kind_of_table_while_it_is_upgraded(@TempDir Path temporary) throws Exception {
         List<Path> version020 = EarlierRelease.VERSION_0_2_0.buildIn(temporary);
         TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
         folder.keepWhatTheFirstReleaseKnows();
-        tables.declareIn(folder.configDirectory().resolve("throughline.yaml"));
+        tables.declareIn(settings());
         start(version020);
         HazelcastInstance client = client();
         try (Load load = new Load(client.getMap("kv"))) {
@@ -142,7 +201,7 @@ class RollingUpgradeTest {
     /** It would keep its copies after a promotion. Member 1 migrates the schema, on which member 3 then starts. */
     @Test
     @Tag("soak")
-    void a_frozen_backup_of_0_3_0_is_waited_for(@TempDir Path temporary) {
+    void a_frozen_backup_of_0_3_0_is_waited_for(@TempDir Path temporary) throws Exception {
         List<Path> version030 = EarlierRelease.VERSION_0_3_0.buildIn(temporary);
         members.add(folder.member(2).classPath(version030).start().awaitJoined(READY_WITHIN));
         members.add(0, folder.member(1).start().awaitJoined(READY_WITHIN));
@@ -178,12 +237,78 @@ class RollingUpgradeTest {
         }
     }
 
+    /** A class of today's would stand in for one that the release lacks, or has in another place. */
+    private static void assertHasOnlyItsOwnClasses(List<Path> release) throws IOException {
+        List<URL> classPath = new ArrayList<>();
+        for (Path entry : release) {
+            classPath.add(entry.toUri().toURL());
+        }
+        try (URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new), null)) {
+            assertThat(loader.resources("io/throughline")).hasSize(1);
+        }
+    }
+
+    /** Has a release make the certificates and the roles, and returns the settings of a client that logs in as its administrator. */
+    private ClientConfig secureWith(List<Path> release) throws IOException, InterruptedException {
+        String config = "--config=" + folder.configDirectory();
+        Path password = Files.createTempFile(folder.path(), "administrator", ".password");
+        Files.writeString(password, UUID.randomUUID().toString());
+        Files.writeString(settings(), "security: {mode: require}\n", APPEND);
+        EarlierRelease.gridMember(release, "certificates", config);
+        EarlierRelease.gridMember(
+                release,
+                "users",
+                "setup",
+                config,
+                "--password-file=" + password,
+                "--postgres-user=postgres",
+                "--postgres-password-file=" + beside.shards().secrets().postgres());
+        return GridTls.login(
+                SharedGrid.clientConfig(folder),
+                folder.configDirectory().resolve("tls/ca.pem"),
+                "throughline_admin",
+                Files.readString(password));
+    }
+
+    /** Finds what the last call has left, and then puts and evicts. On a plain map, an eviction deletes the row. */
+    private void changeThePlainMap(HazelcastInstance client) {
+        IMap<String, String> notes = client.getMap("notes");
+        assertThat(Map.copyOf(notes)).isEqualTo(written);
+        for (int i = 0; i < 30; i++) {
+            notes.set("evicted-" + i, "for a while");
+            assertThat(notes.evict("evicted-" + i)).isTrue();
+            String key = "note-" + written.size();
+            notes.set(key, "of " + key, 1, TimeUnit.HOURS);
+            written.put(key, "of " + key);
+        }
+        assertThat(rowsOfThePlainMap("shard-1") + rowsOfThePlainMap("shard-2")).isEqualTo(written.size());
+    }
+
+    private long rowsOfThePlainMap(String shard) {
+        return beside.sql(shard, DATABASE).count("SELECT count(value) FROM notes.entries");
+    }
+
+    private void moveHalfOfTheFirstShard() {
+        GridConfig config = new GridConfigReader().read(settings());
+        List<Integer> partitions = beside.sql("shard-1", DATABASE)
+                .column("SELECT unnest(partitions)::int FROM throughline.shard_map WHERE shard = 'shard-1'");
+        long rows = rowsOfThePlainMap("shard-1");
+        Mover mover = new Mover(config, Objects.requireNonNull(config.migration()), MoveOptions.DEFAULT);
+
+        mover.run(mover.planMove(partitions.subList(0, partitions.size() / 2), "shard-2"));
+
+        assertThat(rowsOfThePlainMap("shard-1")).isLessThan(rows);
+    }
+
     private ShardChanges.Plan enable() {
-        return new ShardChanges(
-                        new GridConfigReader().read(folder.configDirectory().resolve("throughline.yaml")), shard -> {
-                            throw new AssertionError("a grid without users needs no administrator");
-                        })
+        Credentials postgres = new Credentials(
+                "postgres", new Secret(Secrets.read(beside.shards().secrets().postgres())));
+        return new ShardChanges(new GridConfigReader().read(settings()), shard -> new Administrator(postgres, null))
                 .enable(false);
+    }
+
+    private Path settings() {
+        return folder.configDirectory().resolve("throughline.yaml");
     }
 
     private static void assertEachMemberOffersItsPages(HazelcastInstance client) throws IOException {
@@ -273,8 +398,6 @@ class RollingUpgradeTest {
     }
 
     private HazelcastInstance client() {
-        ClientConfig config = beside.clientConfig();
-        config.getNetworkConfig().setAddresses(folder.memberAddresses());
-        return HazelcastClient.newHazelcastClient(config);
+        return HazelcastClient.newHazelcastClient(SharedGrid.clientConfig(folder));
     }
 }
