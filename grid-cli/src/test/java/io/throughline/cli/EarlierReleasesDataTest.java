@@ -1,9 +1,12 @@
 package io.throughline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.YamlConfigBuilder;
 import com.hazelcast.core.HazelcastInstance;
@@ -15,19 +18,24 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Result;
+import io.throughline.cli.fixture.Secure;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.mapstore.Throughline;
+import io.throughline.tls.GridTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +45,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -59,10 +68,11 @@ class EarlierReleasesDataTest {
     private static final List<String> MAPS = List.of("kv", "documents", "blobs");
     private static final List<String> MAPS_SINCE_0_2_0 = List.of(
             "objects", "orders-2025", "orders-2026", "carts", "codes", "devices", "prices", "customers", "products");
+    private static final String USER = "earlier_shop";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final GridDirectory beside;
     private final GridDirectory directory;
+    private GridDirectory beside;
     private Path data = Path.of("");
 
     @SuppressWarnings("NullAway.Init") // Each test begins with open.
@@ -73,12 +83,16 @@ class EarlierReleasesDataTest {
         this.directory = GridDirectory.at(folder);
     }
 
-    /** Its rows on the shards of the grid that runs, its files with the addresses of these, and a member of today's. */
     private void open(String release) throws IOException, SQLException {
         data = Path.of("src/test/resources/releases", release);
+        open(data);
+    }
+
+    /** Its rows on the shards of the grid that runs, its files with the addresses of these, and a member of today's. */
+    private void open(Path stored) throws IOException, SQLException {
         GridState state = beside.existingState();
         Files.createDirectories(directory.config());
-        String yaml = Files.readString(data.resolve("throughline.yaml"))
+        String yaml = Files.readString(stored.resolve("throughline.yaml"))
                 .replace(
                         "database: {",
                         "migration: {password-file: ../postgres/secrets/throughline_owner.password}\n"
@@ -86,13 +100,13 @@ class EarlierReleasesDataTest {
                 .replace("../postgres", beside.postgres().toString());
         for (GridState.Shard shard : state.shards()) {
             sql(shard, "throughline", "CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
-            sql(shard, DATABASE, Files.readString(data.resolve(shard.name() + ".sql")));
+            sql(shard, DATABASE, withTodaysHosts(Files.readString(stored.resolve(shard.name() + ".sql"))));
             yaml = yaml.replaceFirst(
                     "(?<=" + shard.name() + ": \\{hosts: \\[)[^]]+",
                     "\"" + String.join("\", \"", addresses(shard)) + "\"");
         }
         Files.writeString(directory.throughlineYaml(), yaml);
-        Files.copy(data.resolve("hazelcast.yaml"), directory.hazelcastYaml());
+        Files.copy(stored.resolve("hazelcast.yaml"), directory.hazelcastYaml());
 
         Config hazelcast = new YamlConfigBuilder(directory.hazelcastYaml().toString()).build();
         hazelcast
@@ -112,6 +126,15 @@ class EarlierReleasesDataTest {
                 .write(directory.stateFile());
     }
 
+    /** The routes of a grid whose partitions can move name the servers that it had, whose ports may be another grid's now. */
+    private String withTodaysHosts(String dump) {
+        List<GridState.Shard> shards = beside.existingState().shards();
+        return dump.replaceAll(
+                "(?m)(?<=^INSERT INTO throughline\\.routes )(.*?)\\{\"127[^}]+}",
+                "$1{\"" + String.join(",", addresses(shards.get(0))) + "\",\""
+                        + String.join(",", addresses(shards.get(1))) + "\"}");
+    }
+
     @AfterEach
     void close() throws SQLException {
         if (member != null) {
@@ -119,11 +142,12 @@ class EarlierReleasesDataTest {
         }
         for (GridState.Shard shard : beside.existingState().shards()) {
             sql(shard, "throughline", "DROP DATABASE IF EXISTS " + DATABASE + " WITH (FORCE)");
+            sql(shard, "throughline", "DROP ROLE IF EXISTS " + USER);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"6f123ea", "0.1.0", "0.2.0"})
+    @ValueSource(strings = {"6f123ea", "0.1.0", "0.2.0", "0.3.0"})
     void is_read_written_audited_exported_and_imported(String release) throws IOException, SQLException {
         open(release);
         for (String map : MAPS) {
@@ -161,9 +185,10 @@ class EarlierReleasesDataTest {
         audit();
     }
 
-    @Test
-    void each_kind_of_table_of_0_2_0_is_read_exported_and_imported() throws IOException, SQLException {
-        open("0.2.0");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "0.3.0"})
+    void each_kind_of_table_is_read_exported_and_imported(String release) throws IOException, SQLException {
+        open(release);
         assertEntriesOfEachKind();
 
         for (String map : MAPS_SINCE_0_2_0) {
@@ -180,6 +205,112 @@ class EarlierReleasesDataTest {
         assertEntriesOfEachKind();
         grid("audit");
         assertChangesBySqlAreSeen();
+    }
+
+    @Test
+    void a_plain_map_of_0_3_0_keeps_its_entries_and_their_times() throws IOException, SQLException {
+        open("0.3.0");
+        assertThat(exported("notes")).isEqualTo(stored("notes"));
+        assertEntriesOfThePlainMap();
+
+        member.getMap("notes").evictAll();
+        assertThat(member.getMap("notes").size()).as("an eviction deletes").isZero();
+        grid("import", "notes", copied("notes.ndjson").toString());
+        assertEntriesOfThePlainMap();
+    }
+
+    /** The stored data has no password and no key, so it borrows those of a secure grid that runs. */
+    @Test
+    void a_secure_grid_of_0_3_0_keeps_its_rights_and_its_moved_partitions(@Secure SharedGrid secure)
+            throws IOException, SQLException {
+        beside = GridDirectory.at(secure.directory());
+        data = Path.of("src/test/resources/releases/0.3.0");
+        Path stored = data.resolve("secure-and-moved");
+        String password = UUID.randomUUID().toString();
+        addUser(stored, password);
+        borrow("config/tls/ca.pem", "config/tls/member.pem", "config/tls/member.key");
+        open(stored);
+
+        for (String map : MAPS) {
+            assertThat(read(map)).as("rows of " + map).isEqualTo(stored(map));
+            assertThat(exported(map)).as("export of " + map).isEqualTo(stored(map));
+        }
+        assertEntriesOfEachKind();
+        assertEntriesOfThePlainMap();
+        assertTheUserHasOnlyItsRights(password);
+        assertWritesFollowTheMovedPartitions();
+        grid("audit");
+    }
+
+    /** The grid that runs has the groups already. */
+    private void addUser(Path stored, String password) throws IOException, SQLException {
+        String statements = Files.readAllLines(stored.resolve("roles.sql")).stream()
+                .filter(line -> line.contains(USER))
+                .collect(Collectors.joining("\n"));
+        for (GridState.Shard shard : beside.existingState().shards()) {
+            sql(shard, "throughline", statements + "ALTER ROLE " + USER + " PASSWORD '" + password + "'");
+        }
+    }
+
+    private void borrow(String... files) throws IOException {
+        for (String file : files) {
+            Path copy = directory.path().resolve(file);
+            Files.createDirectories(copy.getParent());
+            Files.copy(beside.path().resolve(file), copy, StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    private void assertTheUserHasOnlyItsRights(String password) {
+        ClientConfig config = new ClientConfig().setClusterName("throughline");
+        config.getNetworkConfig()
+                .addAddress(directory.existingState().members().get(0).address());
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(
+                GridTls.login(config, directory.config().resolve("tls/ca.pem"), USER, password));
+        try {
+            assertThat(client.getMap("kv").put("attempt-2", "written today")).isEqualTo("past the cache");
+            assertThat(client.getMap("notes").get("permanent")).isEqualTo("for ever");
+            assertThatThrownBy(() -> client.getMap("notes").set("permanent", "changed"))
+                    .hasMessageContaining("ACCESS_DENIED");
+            assertThatThrownBy(() -> client.getMap("documents").get("deleted")).hasMessageContaining("ACCESS_DENIED");
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    /** The grid began with the even partitions on its first shard. */
+    private void assertWritesFollowTheMovedPartitions() throws SQLException {
+        member.getMap("kv")
+                .putAll(IntStream.range(0, 200).boxed().collect(Collectors.toMap(i -> "new-" + i, i -> "today")));
+        long rows = 0;
+        for (GridState.Shard shard : beside.existingState().shards()) {
+            String here =
+                    "SELECT count(*) FROM kv.entries, throughline.routes WHERE key LIKE 'new-%' AND served[partition + 1]";
+            rows += count(shard, here);
+            assertThat(count(
+                            shard,
+                            here + " AND partition % 2 = " + (shard.name().equals("shard-1") ? 1 : 0)))
+                    .as("rows in partitions that have moved to " + shard.name())
+                    .isPositive();
+        }
+        assertThat(rows).isEqualTo(200);
+    }
+
+    /** These are the entries of writer/Writes.java. */
+    private void assertEntriesOfThePlainMap() {
+        IMap<String, String> notes = member.getMap("notes");
+        assertThat(Map.copyOf(notes))
+                .containsOnly(
+                        Map.entry("permanent", "for ever"),
+                        Map.entry("lasting", "for decades"),
+                        Map.entry("idle", "while it is read"),
+                        Map.entry("long".repeat(600), "has a long key"),
+                        Map.entry("direct", "past the cache"));
+        assertThat(notes.get("long".repeat(600))).isEqualTo("has a long key");
+        assertThat(notes.getEntryView("permanent").getExpirationTime()).isEqualTo(Long.MAX_VALUE);
+        assertThat(Instant.ofEpochMilli(notes.getEntryView("lasting").getExpirationTime()))
+                .isBetween("2066-12-20T00:00:00Z", "2066-12-22T00:00:00Z");
+        assertThat(notes.getEntryView("idle").getMaxIdle())
+                .isEqualTo(Duration.ofDays(40 * 365).toMillis());
     }
 
     /** An imported entry expires later than its file says, by as long as its write took. */
@@ -285,14 +416,27 @@ class EarlierReleasesDataTest {
     }
 
     private void sql(GridState.Shard shard, String database, String sql) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(
-                        "jdbc:postgresql://" + String.join(",", addresses(shard)) + "/" + database
-                                + "?targetServerType=primary",
-                        "postgres",
-                        Secrets.read(beside.postgres().resolve("secrets/postgres.password")));
+        try (Connection connection = connect(shard, database);
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
+    }
+
+    private long count(GridState.Shard shard, String query) throws SQLException {
+        try (Connection connection = connect(shard, DATABASE);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+
+    private Connection connect(GridState.Shard shard, String database) throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:postgresql://" + String.join(",", addresses(shard)) + "/" + database
+                        + "?targetServerType=primary",
+                "postgres",
+                Secrets.read(beside.postgres().resolve("secrets/postgres.password")));
     }
 
     private static List<String> addresses(GridState.Shard shard) {
