@@ -2,9 +2,11 @@ package io.throughline.cli.local;
 
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.member.config.YamlText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,7 +37,8 @@ public final class ClusterName {
         String name = of(directory);
         return name.equals(GridClients.CLUSTER)
                 ? clientYaml
-                : SETTING.matcher(clientYaml)
-                        .replaceFirst(Matcher.quoteReplacement("  cluster-name: '" + name.replace("'", "''") + "'"));
+                : new YamlText("hazelcast-client.yaml", clientYaml)
+                        .with(List.of("hazelcast-client", "cluster-name"), YamlText.quoted(name))
+                        .yaml();
     }
 }

@@ -12,6 +12,7 @@ import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.member.config.HazelcastYaml;
+import io.throughline.member.config.YamlText;
 import io.throughline.member.init.DropIn;
 import io.throughline.member.init.MapChoice;
 import io.throughline.member.init.SecureFolder;
@@ -25,7 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -162,7 +165,12 @@ public final class GridFiles {
                 members,
                 yaml.contains(END)
                         ? yoursIn(settings)
-                        : new Yours("", "\n\n" + yaml.replaceFirst("(?m)^members: .*\n", "")));
+                        : new Yours(
+                                "",
+                                "\n\n"
+                                        + new YamlText(yaml)
+                                                .without(List.of("members"))
+                                                .yaml()));
     }
 
     /** Renews the files of a grid in front of an existing PostgreSQL. */
@@ -201,12 +209,24 @@ public final class GridFiles {
     /** Applications and added members find the grid by hazelcast.yaml, and at an old address may find another grid. */
     private void followMoves(List<String> members) throws IOException {
         List<String> before = directory.state().map(GridState::memberAddresses).orElse(List.of());
-        Path file = directory.hazelcastYaml();
+        Map<String, String> moves = new HashMap<>();
         for (int index = 0; index < Math.min(before.size(), members.size()); index++) {
             if (!before.get(index).equals(members.get(index))) {
-                replace(file, decoded(file).replaceAll(Pattern.quote(before.get(index)) + "\\b", members.get(index)));
+                moves.put(before.get(index), members.get(index));
             }
         }
+        if (moves.isEmpty()) {
+            return;
+        }
+        // All are replaced at once, because a member may move to the old address of another.
+        Pattern old = Pattern.compile(
+                moves.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|", "(", ")\\b")));
+        Path file = directory.hazelcastYaml();
+        YamlText moved = new YamlText(file.toString(), decoded(file))
+                .replacing(
+                        text -> old.matcher(text).replaceAll(found -> moves.get(found.group())),
+                        "List the members " + members + " in it");
+        replace(file, moved.yaml());
     }
 
     /** At once: a start that is killed, or loses its power, must not lose the maps that a user has written. */

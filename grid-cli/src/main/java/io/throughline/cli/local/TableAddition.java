@@ -47,6 +47,8 @@ public final class TableAddition {
             this.after = text;
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "--table: " + e.getMessage(), e);
+        } catch (GridConfigException e) {
+            throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw unusable(e);
         }

@@ -122,6 +122,20 @@ class GridFilesTest {
     }
 
     @Test
+    void a_member_may_move_to_the_old_address_of_another() throws IOException {
+        GridDirectory directory = GridDirectory.at(folder);
+        List<GridState.Member> before = List.of(
+                new GridState.Member("member-1", "127.0.0.1:5701", "", 0),
+                new GridState.Member("member-2", "127.0.0.1:5702", "", 0));
+        new GridState(GridState.Phase.STOPPED, 2, before, List.of()).write(directory.stateFile());
+        Files.writeString(directory.hazelcastYaml(), "member-list: ['127.0.0.1:5701', '127.0.0.1:5702']");
+
+        new GridFiles(directory).writeMembers(List.of("127.0.0.1:5702", "127.0.0.1:5703"));
+
+        assertThat(directory.hazelcastYaml()).hasContent("member-list: ['127.0.0.1:5702', '127.0.0.1:5703']");
+    }
+
+    @Test
     void clients_and_commands_take_the_cluster_name_of_hazelcast_yaml() throws IOException {
         GridDirectory directory = GridDirectory.at(folder);
         String shipped = Files.readString(directory.hazelcastYaml());

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,9 +23,12 @@ import java.util.stream.Stream;
 /** hazelcast.yaml: read for a member, and written for a grid whose members' addresses are known. Stateless. */
 public final class HazelcastYaml {
 
-    private static final Pattern MEMBER_LIST =
-            Pattern.compile("(?<key>(?:member-list|cluster-members):\\n)(?<items>(?: +- [\\d.:]+\\n)+)");
-    private static final Pattern THROUGHLINE_YAML = Pattern.compile("(?<=throughline\\.config: )\\S+");
+    private static final List<String> MEMBER_LIST = List.of("hazelcast", "network", "join", "tcp-ip", "member-list");
+    private static final List<String> CLUSTER_MEMBERS = List.of("hazelcast-client", "network", "cluster-members");
+    /** The other sample maps are aliases of this one. */
+    private static final List<String> THROUGHLINE_YAML =
+            List.of("hazelcast", "map", "kv", "map-store", "properties", "throughline.config");
+
     private static final Pattern SAMPLE_MAPS = Pattern.compile("(?m)^  map:\\n(?:    .*\\n)+");
     private static final Pattern VIOLATION = Pattern.compile("(.+)\\R +instance location: #/(.+)");
 
@@ -39,56 +41,56 @@ public final class HazelcastYaml {
      * @param throughlineYaml for those who read the file without grid-member
      */
     public static String forMembers(List<String> members, Path throughlineYaml) {
-        String yaml = THROUGHLINE_YAML
-                .matcher(shipped("hazelcast.yaml"))
-                .replaceAll(Matcher.quoteReplacement("'" + throughlineYaml.toAbsolutePath() + "'"));
-        return withMembers(yaml, members);
+        return shipped("hazelcast.yaml")
+                .with(MEMBER_LIST, items(members))
+                .with(
+                        THROUGHLINE_YAML,
+                        YamlText.quoted(throughlineYaml.toAbsolutePath().toString()))
+                .yaml();
     }
 
     /** For a folder that is copied to every member: grid-member looks for throughline.yaml beside this file. */
     public static String forMembers(List<String> members) {
-        return withMembers(shipped("hazelcast.yaml"), members);
+        return shipped("hazelcast.yaml").with(MEMBER_LIST, items(members)).yaml();
     }
 
     /** Removes the sample maps from what {@code forMembers} returns. On a drop-in grid their time to live would end rows. */
     public static String withoutMaps(String yaml) {
-        Matcher maps = SAMPLE_MAPS.matcher(yaml);
-        if (!maps.find()) {
-            throw new IllegalStateException("the shipped configuration has no maps");
-        }
-        return maps.replaceFirst("""
+        String example = """
                   # Copy your application's map settings here. A time to live or max-idle time ends the entry and its row.
                   # map:
                   #   sessions:
                   #     max-idle-seconds: 1800
-                """);
+                """;
+        return new YamlText("hazelcast.yaml", yaml)
+                .edit(
+                        settings -> YamlText.asBlock(settings.get("hazelcast")).remove("map"),
+                        text -> SAMPLE_MAPS.matcher(text.yaml()).replaceFirst(example),
+                        "Remove its maps")
+                .yaml();
     }
 
     /** This project's config/hazelcast-client.yaml for clients of these members. */
     public static String forClientsOf(List<String> members) {
-        return withMembers(shipped("hazelcast-client.yaml"), members);
+        return shipped("hazelcast-client.yaml")
+                .with(CLUSTER_MEMBERS, items(members))
+                .yaml();
     }
 
-    private static String withMembers(String yaml, List<String> members) {
-        Matcher list = MEMBER_LIST.matcher(yaml);
-        if (!list.find()) {
-            throw new IllegalStateException("the shipped configuration has no list of members");
-        }
-        String indent = list.group("items").substring(0, list.group("items").indexOf('-'));
+    private static String items(List<String> members) {
         // Without quotes the brackets of an IPv6 address would begin a list.
-        String items = members.stream()
-                .map(member -> indent + "- " + (member.startsWith("[") ? '"' + member + '"' : member) + "\n")
-                .collect(Collectors.joining());
-        return yaml.substring(0, list.start("items")) + items + yaml.substring(list.end("items"));
+        return members.stream()
+                .map(member -> "- " + (member.startsWith("[") ? '"' + member + '"' : member))
+                .collect(Collectors.joining("\n"));
     }
 
     /** A file of this project's config/. */
-    private static String shipped(String file) {
+    private static YamlText shipped(String file) {
         try (InputStream yaml = HazelcastYaml.class.getResourceAsStream(file)) {
             if (yaml == null) {
                 throw new IllegalStateException(file + " is missing from grid-member's jar");
             }
-            return new String(yaml.readAllBytes(), StandardCharsets.UTF_8);
+            return new YamlText(file, new String(yaml.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + file + " from grid-member's jar", e);
         }

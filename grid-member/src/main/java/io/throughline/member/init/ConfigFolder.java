@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.Tls;
+import io.throughline.member.config.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,10 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +37,6 @@ public record ConfigFolder(Path path) {
     private static final String ROOT_CERTIFICATE = "root-certificate.pem";
     private static final Pattern STATED_ROLES =
             Pattern.compile("(?ms)^  user: (throughline_\\w+) .*^  user: \\1_owner ");
-    private static final Pattern STATED_DURABILITY = Pattern.compile("(?m)^[\"']?durability[\"']?\\s*:");
-    private static final Pattern DEFAULT_DURABILITY = Pattern.compile("(?m)^# durability: standbys +");
 
     public Path throughlineYaml() {
         return path.resolve("throughline.yaml");
@@ -72,23 +74,40 @@ public record ConfigFolder(Path path) {
             throws IOException {
         password("throughline");
         password("throughline_owner");
-        String connections = tls == null ? "# connections:\n" : "connections:\n  tls: " + tls.sslmode() + "\n";
+        // The first line names the JSON schema, which is not in this folder.
+        YamlText text = new YamlText(template().split("\n\n", 2)[1])
+                .withInPlaceOfComment(List.of("members"), String.valueOf(members))
+                .withInPlaceOfComment(List.of("database", "name"), YamlText.quoted(database))
+                .with(List.of("shards"), text(shards));
         if (PostgresUrl.SYSTEM_ROOTS.equals(rootCertificate)) {
-            connections += "  root-certificate: " + rootCertificate + "\n";
+            text = withConnection(text, "root-certificate", rootCertificate);
         } else if (rootCertificate != null) {
             Files.write(path.resolve(ROOT_CERTIFICATE), Files.readAllBytes(rootCertificate));
             giveToOwner(path.resolve(ROOT_CERTIFICATE));
-            connections += "  root-certificate: " + ROOT_CERTIFICATE + "\n";
+            text = withConnection(text, "root-certificate", ROOT_CERTIFICATE);
         }
-        String yaml = template()
-                .replace("# connections:\n", connections)
-                .replaceFirst("# yaml-language-server.*\\n\\n", "")
-                .replaceFirst("\\n# members: 3 ", "\nmembers: " + members + "   ")
-                .replaceFirst(
-                        "\\n  # name: throughline ", Matcher.quoteReplacement("\n  name: " + quoted(database) + " "))
-                .replaceFirst("\\nshards:\\n(  .*\\n)+", "\nshards:\n" + text(shards));
-        Files.writeString(throughlineYaml(), yaml + statedSecurity());
+        text = withConnection(text, "tls", tls == null ? null : tls.sslmode());
+        Files.writeString(throughlineYaml(), text.yaml() + statedSecurity());
         giveToOwner(throughlineYaml());
+    }
+
+    private static YamlText withConnection(YamlText text, String key, @Nullable Object value) {
+        return value == null ? text : text.withInPlaceOfComment(List.of("connections", key), value.toString());
+    }
+
+    /** Returns whether the change has altered throughline.yaml. */
+    private boolean change(UnaryOperator<YamlText> change) throws IOException {
+        String yaml = Files.readString(throughlineYaml());
+        // The block that is carried over from an earlier file may be invalid, which must not cost the new file its
+        // other settings.
+        String security = Optional.of(statedSecurity()).filter(yaml::endsWith).orElse("");
+        YamlText text = new YamlText(yaml.substring(0, yaml.length() - security.length()));
+        YamlText changed = change.apply(text);
+        if (changed.equals(text)) {
+            return false;
+        }
+        Files.writeString(throughlineYaml(), changed.yaml() + security);
+        return true;
     }
 
     /** A grid whose file is written anew must not lose its protection. */
@@ -102,19 +121,12 @@ public record ConfigFolder(Path path) {
     /** Names the roles in a throughline.yaml that leaves both at their defaults. The password files keep their names. */
     public boolean stateRoles(GridRoles roles) throws IOException {
         String yaml = Files.readString(throughlineYaml());
-        String member = "  # user: " + GridRoles.DEFAULT.member() + " ";
-        String owner = "  # user: " + GridRoles.DEFAULT.owner() + " ";
-        if (roles.equals(GridRoles.DEFAULT)
-                || !yaml.contains(member)
-                || !yaml.contains(owner)
-                || yaml.contains("\n  user:")) {
-            return false;
-        }
-        Files.writeString(
-                throughlineYaml(),
-                yaml.replace(member, "  user: " + roles.member() + " ")
-                        .replace(owner, "  user: " + roles.owner() + " "));
-        return true;
+        return !roles.equals(GridRoles.DEFAULT)
+                && yaml.contains("  # user: " + GridRoles.DEFAULT.member() + " ")
+                && yaml.contains("  # user: " + GridRoles.DEFAULT.owner() + " ")
+                && !yaml.contains("\n  user:")
+                && change(text -> text.withInPlaceOfComment(List.of("database", "user"), roles.member())
+                        .withInPlaceOfComment(List.of("migration", "user"), roles.owner()));
     }
 
     /** Returns what {@link #stateRoles} has written, even if the rest of the file is invalid. */
@@ -128,14 +140,9 @@ public record ConfigFolder(Path path) {
 
     /** Adds those that are not null to the throughline.yaml that {@link #writeThroughlineYaml} has just written. */
     void stateConnections(@Nullable ChannelBinding binding, @Nullable Duration connectTimeout) throws IOException {
-        String keys = (binding == null ? "" : "  channel-binding: " + binding.key() + "\n")
-                + (connectTimeout == null ? "" : "  connect-timeout: " + connectTimeout.toSeconds() + "s\n");
-        if (!keys.isEmpty()) {
-            Files.writeString(
-                    throughlineYaml(),
-                    Files.readString(throughlineYaml())
-                            .replaceFirst("(?m)^(# )?connections:\\n", "connections:\n" + keys));
-        }
+        change(text -> withConnection(
+                text, "connect-timeout", connectTimeout == null ? null : connectTimeout.toSeconds() + "s"));
+        change(text -> withConnection(text, "channel-binding", binding == null ? null : binding.key()));
     }
 
     private static String template() throws IOException {
@@ -167,14 +174,14 @@ public record ConfigFolder(Path path) {
      * written. The map is named like the table, and takes the place of a sample map of that name.
      */
     public void addTable(String table) throws IOException {
-        String sample = "(?m)^  " + Pattern.quote(TableArgument.of(table).plainName())
-                + ":\\n    value-format.*\\n(    .*\\n)*";
-        MapsText text = new MapsText(Files.readString(throughlineYaml()).replaceFirst(sample, ""));
-        Files.writeString(throughlineYaml(), text.withTable(table, "shard-1").yaml());
-    }
-
-    static String quoted(String text) {
-        return "'" + text.replace("'", "''") + "'";
+        String name = TableArgument.of(table).plainName();
+        change(text -> {
+            Map<Object, Object> map = YamlText.asBlock(
+                    YamlText.asBlock(text.settings().get("maps")).get(name));
+            YamlText rest = map.isEmpty() || map.containsKey("table") ? text : text.without(List.of("maps", name));
+            return new YamlText(
+                    new MapsText(rest.yaml()).withTable(table, "shard-1").yaml());
+        });
     }
 
     /**
@@ -183,16 +190,9 @@ public record ConfigFolder(Path path) {
      * @return whether the key was added
      */
     public boolean stateDurability(Durability durability) throws IOException {
-        String yaml = Files.readString(throughlineYaml());
-        if (STATED_DURABILITY.matcher(yaml).find()) {
-            return false;
-        }
-        String line = "durability: " + durability.key();
-        Matcher comment = DEFAULT_DURABILITY.matcher(yaml);
-        Files.writeString(
-                throughlineYaml(),
-                comment.find() ? comment.replaceFirst("%-33s ".formatted(line)) : yaml + "\n" + line + "\n");
-        return true;
+        return change(text -> text.settings().containsKey("durability")
+                ? text
+                : text.withInPlaceOfComment(List.of("durability"), durability.key()));
     }
 
     private static String text(List<List<HostAndPort>> shards) {
@@ -201,9 +201,9 @@ public record ConfigFolder(Path path) {
             String hosts = shards.get(number - 1).stream()
                     .map(host -> '"' + host.toString() + '"')
                     .collect(joining(", "));
-            text.append("  shard-" + number + ":\n    hosts: [" + hosts + "]\n");
+            text.append("shard-" + number + ":\n  hosts: [" + hosts + "]\n");
         }
-        return text.toString();
+        return text.toString().strip();
     }
 
     /** Of this role: what its file says, or a new one. */

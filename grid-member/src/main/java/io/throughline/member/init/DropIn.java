@@ -5,15 +5,10 @@ import com.hazelcast.config.MapConfig;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.config.MapPattern;
-import java.util.LinkedHashMap;
+import io.throughline.member.config.YamlText;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** What {@code --drop-in} does to the text of a throughline.yaml. */
 public final class DropIn {
@@ -41,43 +36,43 @@ public final class DropIn {
      * @throws GridConfigException if the text is not YAML, or the result would say anything else
      */
     public static String setIn(String yaml) {
-        Map<Object, Object> wanted = settingsOf(yaml);
-        MapsText text = new MapsText(yaml.replace("\r\n", "\n"));
+        YamlText text = new YamlText(yaml);
+        boolean plain = "plain".equals(text.settings().get("semantics"));
         try {
-            if (!"plain".equals(wanted.get("semantics"))) {
-                text = text.withInEachMap("semantics", "cache");
-                wanted.computeIfPresent("maps", (key, maps) -> asCaches(maps));
-            }
-            text = text.withSetting("undeclared-maps", "store").withSetting("semantics", "plain");
-            wanted.putAll(Map.of("undeclared-maps", "store", "semantics", "plain"));
-            if (wanted.equals(load(text.yaml()))) {
-                return yaml.contains("\r\n") ? text.yaml().replace("\n", "\r\n") : text.yaml();
-            }
-        } catch (YAMLException e) {
-            // An edit has broken the text, which is refused like any other wrong result.
+            return (plain ? text : text.withInEach("maps", "semantics", "cache"))
+                    .with(List.of("undeclared-maps"), "store")
+                    .with(List.of("semantics"), "plain")
+                    .yaml();
+        } catch (GridConfigException e) {
+            throw new GridConfigException(
+                    "--drop-in cannot edit throughline.yaml in the style that it has. " + BY_HAND, e);
         }
-        throw new GridConfigException("--drop-in cannot edit throughline.yaml in the style that it has. " + BY_HAND);
     }
 
     /** As {@link #setIn}, for one of this project's templates. Its sample maps are left out, because an application may use their names. */
     public static String setInTemplate(String yaml) {
-        return setIn(
-                yaml.replaceFirst("(?s)# The maps that are written through\\..*?(?=\\n[\"']?security\\b|\\z)", NO_MAPS)
-                        .replace("# semantics: cache ", "semantics: plain   "));
+        String samples = "(?s)# The maps that are written through\\..*?(?=\\n[\"']?security\\b|\\z)";
+        return setIn(new YamlText(yaml)
+                .edit(
+                        settings -> settings.remove("maps"),
+                        text -> text.yaml().replaceFirst(samples, NO_MAPS),
+                        "Remove its maps")
+                .withInPlaceOfComment(List.of("semantics"), "plain")
+                .yaml());
     }
 
     /** Whether undeclared maps are stored and plain. */
     public static boolean isSetIn(String yaml) {
-        Map<Object, Object> settings = settingsOf(yaml);
+        Map<Object, Object> settings = new YamlText(yaml).settings();
         return "store".equals(settings.get("undeclared-maps")) && "plain".equals(settings.get("semantics"));
     }
 
     /** Returns the entries of hazelcast.yaml whose times only drop a copy today, and would delete rows after {@link #setIn}. */
     static List<String> timesThatWouldEndRows(String yaml, Config hazelcast) {
-        Map<Object, Object> settings = settingsOf(yaml);
+        Map<Object, Object> settings = new YamlText(yaml).settings();
         boolean allStored = "store".equals(settings.get("undeclared-maps"));
         List<String> unchanged = Stream.concat(
-                        copyOf(settings.get("maps")).keySet().stream(),
+                        YamlText.asBlock(settings.get("maps")).keySet().stream(),
                         settings.get("excluded-maps") instanceof List<?> excluded ? excluded.stream() : Stream.empty())
                 .map(String::valueOf)
                 .toList();
@@ -95,31 +90,5 @@ public final class DropIn {
 
     private static boolean covers(String known, String name) {
         return MapPattern.isPattern(known) ? MapPattern.of(known).matches(name) : known.equals(name);
-    }
-
-    private static Map<Object, Object> asCaches(Object maps) {
-        Map<Object, Object> caches = copyOf(maps);
-        caches.replaceAll((name, map) -> {
-            Map<Object, Object> cache = copyOf(map);
-            cache.putIfAbsent("semantics", "cache");
-            return cache;
-        });
-        return caches;
-    }
-
-    static Map<Object, Object> settingsOf(String yaml) {
-        try {
-            return copyOf(load(yaml));
-        } catch (YAMLException e) {
-            throw new GridConfigException("throughline.yaml is not valid YAML: " + e.getMessage(), e);
-        }
-    }
-
-    private static @Nullable Object load(String yaml) {
-        return new Yaml(new SafeConstructor(new LoaderOptions())).load(yaml);
-    }
-
-    static Map<Object, Object> copyOf(@Nullable Object node) {
-        return node instanceof Map<?, ?> map ? new LinkedHashMap<>(map) : new LinkedHashMap<>();
     }
 }

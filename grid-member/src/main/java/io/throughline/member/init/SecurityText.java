@@ -2,7 +2,8 @@ package io.throughline.member.init;
 
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
-import java.util.Map;
+import io.throughline.member.config.YamlText;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -17,15 +18,7 @@ public final class SecurityText {
 
     /** @throws GridConfigException if the text is not YAML, or the result would say anything else */
     public static String withMode(String yaml, Mode mode) {
-        Map<Object, Object> wanted = DropIn.settingsOf(yaml);
-        Map<Object, Object> block = DropIn.copyOf(wanted.get("security"));
-        block.put("mode", mode.key());
-        wanted.put("security", block);
-        return MapsText.edit(
-                yaml,
-                wanted,
-                text -> text.withInBlock("security", "mode", mode.key()).yaml(),
-                "Set 'mode: " + mode.key() + "' in its block security");
+        return new YamlText(yaml).with(List.of("security", "mode"), mode.key()).yaml();
     }
 
     /** Returns the block's lines, even if the rest of the text is invalid. */

@@ -2,9 +2,8 @@ package io.throughline.member.init;
 
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.member.config.YamlText;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Edits the shards in the text of a throughline.yaml, and keeps its comments and layout. Each edit can be repeated, and throws a
@@ -17,10 +16,7 @@ public final class ShardsText {
     private ShardsText() {}
 
     public static String withResharding(String yaml) {
-        Map<Object, Object> wanted = DropIn.settingsOf(yaml);
-        wanted.put("resharding", true);
-        return MapsText.edit(
-                yaml, wanted, text -> text.withSetting("resharding", "true").yaml(), "Add 'resharding: true'");
+        return new YamlText(yaml).with(List.of("resharding"), "true").yaml();
     }
 
     /** A shard that the file has already keeps its hosts. */
@@ -29,26 +25,10 @@ public final class ShardsText {
         // YAML reads some names without quotes as numbers or truth values.
         String name = shard.name().matches("[a-z].*[-\\d].*") ? shard.name() : '"' + shard.name() + '"';
         String line = name + ": {hosts: [\"" + String.join("\", \"", hosts) + "\"]}";
-        return MapsText.edit(
-                yaml,
-                changed(yaml, shards -> shards.putIfAbsent(shard.name(), Map.of("hosts", hosts))),
-                text -> text.with(SHARDS, line),
-                "Add '" + line + "' to its block shards");
+        return new YamlText(yaml).withEntry(SHARDS, line).yaml();
     }
 
     public static String withoutShard(String yaml, String name) {
-        return MapsText.edit(
-                yaml,
-                changed(yaml, shards -> shards.remove(name)),
-                text -> text.without(SHARDS, name),
-                "Take " + name + " out of its block shards");
-    }
-
-    private static Map<Object, Object> changed(String yaml, Consumer<Map<Object, Object>> change) {
-        Map<Object, Object> settings = DropIn.settingsOf(yaml);
-        Map<Object, Object> shards = DropIn.copyOf(settings.get(SHARDS));
-        change.accept(shards);
-        settings.put(SHARDS, shards);
-        return settings;
+        return new YamlText(yaml).without(List.of(SHARDS, name)).yaml();
     }
 }
