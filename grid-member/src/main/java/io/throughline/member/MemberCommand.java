@@ -142,7 +142,7 @@ public final class MemberCommand implements Callable<Integer> {
         System.exit(commandLine().execute(arguments));
     }
 
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         return new CommandLine(new MemberCommand())
                 .addSubcommand(UsersCommand.commandLine(MemberUsersSite::new))
                 .setCaseInsensitiveEnumValuesAllowed(true);

@@ -58,7 +58,7 @@ class CompatibilityTest {
     void every_command_flag_and_exit_code_is_still_there() throws IOException {
         assertNothingIsGone(
                 "commands.txt",
-                Stream.of(GridMain.commandLine(), new CommandLine(new MemberCommand()))
+                Stream.of(GridMain.commandLine(), MemberCommand.commandLine())
                         .flatMap(command -> usage(command.getCommandSpec())));
     }
 
