@@ -30,7 +30,7 @@ public record PatchStatus(String name, Kind kind, State state, String reason, St
         MISSING
     }
 
-    /** Whether a correction is missing. The member serves all the same. */
+    /** Whether a correction is missing. A member that has started serves all the same. */
     public boolean breaksPromise() {
         return kind == Kind.CORRECTION && state == State.MISSING;
     }

@@ -36,13 +36,23 @@ public final class ThroughlineListener implements LifecycleListener, HazelcastIn
             return;
         }
         switch (event.getState()) {
-            case STARTING -> openOnce(instance, System.getProperty(CONFIG_PROPERTY));
+            case STARTING -> start(instance);
             case SHUTDOWN -> close(instance);
             case MERGING -> Throughline.of(instance).ifPresent(Throughline::mergeBegins);
             case MERGED -> Throughline.of(instance).ifPresent(grid -> grid.merged(instance));
             case MERGE_FAILED -> Throughline.of(instance).ifPresent(grid -> grid.endAfterMerge(instance));
             case STARTED -> Throughline.of(instance).ifPresent(Throughline::warnOfClock);
             case SHUTTING_DOWN, CLIENT_CONNECTED, CLIENT_DISCONNECTED, CLIENT_CHANGED_CLUSTER -> {}
+        }
+    }
+
+    /** Hazelcast sends no SHUTDOWN after a failed start. */
+    private static void start(HazelcastInstance instance) {
+        try {
+            openOnce(instance, System.getProperty(CONFIG_PROPERTY));
+        } catch (StartRefusedException refusal) {
+            close(instance);
+            throw refusal;
         }
     }
 

@@ -17,7 +17,7 @@ public final class Serialized {
     /** Where the payload begins. */
     public static final int PAYLOAD_OFFSET = 8;
 
-    private static final int COMPACT_TYPE = -55;
+    public static final int COMPACT_TYPE = -55;
 
     private final byte[] bytes;
 

@@ -19,6 +19,7 @@ import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineMapStoreFactory;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.index.GridIndexes;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.transaction.TransactionMap;
@@ -132,12 +133,12 @@ final class GridOperations extends MapOperationProviders {
             return super.createFetchWithQueryOperation(map, pointers, size, query);
         }
 
-        /** SQL scans through Jet's map source. Only the caller tells that from our tools, which read memory on purpose. */
+        /**
+         * Only our tools read a plain map's memory on purpose. They are clients, and Hazelcast makes a client's operation on the partition
+         * thread (5.7.0, {@code AbstractPartitionMessageTask}). Every other caller is refused, such as Jet's map source, which SQL uses.
+         */
         private void refuseScanOfMemory(String map) {
-            if (isPlain(map)
-                    && StackWalker.getInstance()
-                            .walk(frames -> frames.anyMatch(
-                                    frame -> frame.getClassName().startsWith("com.hazelcast.jet.impl.connector.")))) {
+            if (!HazelcastRuntime.isRunningOnPartitionThread()) {
                 MemoryScans.refuseIfPlain(service.getMapContainer(map));
             }
         }

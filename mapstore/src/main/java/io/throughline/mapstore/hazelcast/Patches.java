@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Installs the {@link Patch}es into one member, and reports which of them it has. {@link PatchedNode} has installed those that must be in
- * place before the member's network starts. A patch that cannot be installed stops the member only if a map cannot work without it.
+ * place before the member's network starts. The member refuses to start if a map cannot work without a missing patch, or if a correction does
+ * not fit this build of Hazelcast.
  *
  * <p>One thread calls {@link #guardJoins}, {@link #storePool} and {@link #installCore}, in this order, before the member joins. The other
  * methods are thread-safe.
@@ -90,6 +91,10 @@ public final class Patches implements AutoCloseable {
 
     private static final String NO_LISTENER =
             "this member has no ThroughlineListener, so it joined and began its first map unpatched";
+
+    /** A member without a listener is set up at each use of a map, and must not be patched again after a refusal. */
+    private static final String REFUSAL = Patches.class.getName() + ".refusal";
+
     private static final long CHECK_EVERY_NANOS = 50_000_000;
 
     private final MemberInternals member;
@@ -104,6 +109,9 @@ public final class Patches implements AutoCloseable {
     private volatile boolean closed;
 
     public Patches(MemberInternals member, GridConfig config) {
+        if (member.hazelcast().getUserContext().get(REFUSAL) instanceof StartRefusedException earlier) {
+            throw new StartRefusedException(String.valueOf(earlier.getMessage()));
+        }
         this.member = member;
         this.engine = member.engine();
         this.config = config;
@@ -208,8 +216,9 @@ public final class Patches implements AutoCloseable {
         hasRecordStores = states.install(
                 () -> GridOperations.putInto(hooks(), engine, config, counts, directHits), OF_MAP_OPERATIONS);
         if (!hasRecordStores) {
-            refuseMapsThatNeedPatches("this Hazelcast differs from 5.7.0");
+            refuseMapsThatNeedPatches(whyMissing(Patch.ROW_EXPIRY));
         }
+        states.missingWithout(Patch.INTERCEPTORS, Patch.BACKUP_VALUES);
         for (Patch needed : List.of(Patch.STACKED_STORES, Patch.SHARED_COMMITS)) {
             if (states.isSwitchedOff(needed)) {
                 states.mark(
@@ -229,9 +238,14 @@ public final class Patches implements AutoCloseable {
                 () -> StackingExecutor.putInto(engine.getExecutionService(), mapLanes, maps, earlyLoads, states),
                 OF_STORE_EXECUTOR);
         states.install(() -> Commits.putInto(hooks(), engine, config), Patch.COMMIT_OUTCOMES);
-        states.install(PrematureDelete::link, Patch.CONDITIONAL_REMOVE);
+        if (correctsEveryOperation()) {
+            states.mark(State.ACTIVE, "", Patch.CONDITIONAL_REMOVE);
+        } else {
+            states.install(() -> PrematureDelete.proveRecognition(engine), Patch.CONDITIONAL_REMOVE);
+        }
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
         judgeSettings(settings);
+        requireCorrections();
         if (joinedAlready) {
             // The first map keeps Hazelcast's indexes, operations and first record store.
             if (hasRecordStores) {
@@ -245,6 +259,25 @@ public final class Patches implements AutoCloseable {
         Thread watch = new Thread(() -> watch(mapLanes, earlyLoads), "throughline-stores");
         watch.setDaemon(true);
         watch.start();
+    }
+
+    private void requireCorrections() {
+        try {
+            // Config.getProperty falls back to the system property.
+            states.requireCorrections(engine.getConfig().getProperty(PatchStates.RUN_WITHOUT));
+        } catch (StartRefusedException refusal) {
+            member.hazelcast().getUserContext().put(REFUSAL, refusal);
+            throw refusal;
+        }
+    }
+
+    public String whyMissing(Patch patch) {
+        return states.status(patch).reason();
+    }
+
+    /** Tells whether the maps have no record store but ours, so that every operation takes the corrected steps. */
+    public boolean correctsEveryOperation() {
+        return hasRecordStores && !joinedAlready;
     }
 
     /** The reads are gathered behind the heap's gates, and answered from our record stores. */

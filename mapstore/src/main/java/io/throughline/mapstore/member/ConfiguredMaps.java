@@ -59,7 +59,7 @@ final class ConfiguredMaps {
         if (!patches.install(Patch.MAP_SETTINGS, this::putInto) && MapAdditions.areMadeAtLookup(grid)) {
             throw new StartRefusedException(grid.file()
                     + " has a pattern or a map with semantics: plain, which needs the patch " + Patch.MAP_SETTINGS.key()
-                    + ", but this Hazelcast differs from 5.7.0. See docs/guides/stock-member.md");
+                    + ", but " + patches.whyMissing(Patch.MAP_SETTINGS) + ". See docs/guides/stock-member.md");
         }
     }
 

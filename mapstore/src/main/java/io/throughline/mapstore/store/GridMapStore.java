@@ -18,7 +18,6 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
-import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments.Conditions;
@@ -264,7 +263,7 @@ public final class GridMapStore
 
     @Override
     public void delete(Object key) {
-        if (PrematureDelete.isCalling()) {
+        if (map().isDeletePremature()) {
             return;
         }
         write(Verb.REMOVE, key, null);

@@ -10,6 +10,7 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
@@ -69,6 +70,11 @@ public final class MapWiring {
         }
         core.queues().attach(records);
         return records;
+    }
+
+    /** Tells whether the store's current delete must be ignored. */
+    boolean isDeletePremature() {
+        return !core.patches().correctsEveryOperation() && PrematureDelete.isCalling();
     }
 
     OpenedAttempts attempts() {

@@ -61,6 +61,7 @@ class PatchesTest {
     void restore() {
         System.clearProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE);
         System.clearProperty(ThroughlineListener.CONFIG_PROPERTY);
+        System.clearProperty(PatchStates.RUN_WITHOUT);
         log.setLevel(null);
         log.detachAppender(lines);
     }
@@ -83,8 +84,17 @@ class PatchesTest {
 
     /** Enterprise needs a licence, so the open-source Hazelcast is told to say that it is Enterprise. */
     @Test
-    void an_enterprise_member_serves_and_reports_what_it_lacks(GridDatabase database) {
+    void an_enterprise_member_serves_only_once_the_user_has_accepted_what_it_lacks(GridDatabase database) {
         System.setProperty(BuildInfoProvider.HAZELCAST_INTERNAL_OVERRIDE_ENTERPRISE, "true");
+        String lacking = Patch.of(Kind.CORRECTION).stream()
+                .filter(patch -> patch.lackedBy().enterprise())
+                .map(Patch::key)
+                .collect(Collectors.joining(","));
+        assertThatThrownBy(() -> EmbeddedGrid.start(database, 1))
+                .hasMessageContaining("because this member runs Hazelcast Enterprise")
+                .hasMessageContaining(PatchStates.RUN_WITHOUT + "=" + lacking + " ");
+
+        System.setProperty(PatchStates.RUN_WITHOUT, lacking.replace(",", ", "));
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
             grid.kv().set("a", "1");
             assertThat(grid.kv().get("a")).isEqualTo("1");

@@ -10,6 +10,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionalMap;
+import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.inventory.Inventory;
 import io.throughline.mapstore.inventory.InventorySource;
@@ -26,6 +27,7 @@ final class OtherHazelcastMember {
     public static void main(String[] arguments) {
         HazelcastInstance member = Throughline.open(Path.of(arguments[0])).join(alone());
         try {
+            assertThat(Throughline.of(member).orElseThrow().patches()).noneMatch(PatchStatus::breaksPromise);
             callEachKind(member);
             listStructures(member);
             queryMixedTypes(member.getMap("documents"));
@@ -34,7 +36,7 @@ final class OtherHazelcastMember {
         }
     }
 
-    private static Config alone() {
+    static Config alone() {
         Config config =
                 new Config().setClusterName("lone-" + ProcessHandle.current().pid());
         config.setProperty("hazelcast.socket.bind.any", "false");

@@ -3,12 +3,21 @@ package io.throughline.mapstore.settings;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.internal.dynamicconfig.DynamicConfigurationAwareConfig;
+import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
+import com.hazelcast.map.impl.operation.MapFetchIndexOperation;
+import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
+import com.hazelcast.query.impl.InternalIndex;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.settings.ChangedHazelcastMembers.Case;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,10 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a member on the real jars of other Hazelcast versions, which the build copies to target/other-hazelcast. */
+/** Runs a member on the real jars of other Hazelcast versions, which the build copies to target/other-hazelcast, and on changed jars. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class OtherHazelcastTest {
+
+    private static final String CONTEXT = "com.hazelcast.map.impl.MapServiceContextImpl";
 
     private record Run(int exitCode, String output) {}
 
@@ -44,31 +55,112 @@ class OtherHazelcastTest {
         assertThat(run.output())
                 .contains("this is 5.6.0")
                 .doesNotContain("built otherwise", "Hazelcast is unknown", "cannot check");
-        assertThat(
-                        Stream.of("shard-1", "shard-2")
-                                .flatMap(shard -> database
-                                        .query(
-                                                shard,
-                                                "SELECT key || '=' || value FROM kv.entries WHERE value IS NOT NULL")
-                                        .stream()))
+        assertThat(rows(database))
                 .containsExactlyInAnyOrder("put=1", "transaction=12", "processor=12", "processors=12");
     }
 
+    @Test
+    void a_renamed_private_field_refuses_the_start_until_each_missing_correction_is_accepted(
+            GridDatabase database, @TempDir Path folder) throws Exception {
+        run(
+                Case.RENAMED_FIELD,
+                new ChangedHazelcast(folder).renameField(StepSupplier.class, "currentRunnable"),
+                database);
+
+        assertThat(rows(database)).containsExactly("kept=1");
+    }
+
+    @Test
+    void other_frames_on_the_stack_refuse_only_the_members_that_depend_on_them(
+            GridDatabase database, @TempDir Path folder) throws Exception {
+        run(
+                Case.OTHER_FRAMES,
+                new ChangedHazelcast(folder)
+                        .addFrames(WriteThroughStore.class, "remove", 16)
+                        .callThroughHelper(MapFetchIndexOperation.class, InternalIndex.class, "getConfig"),
+                database);
+
+        assertThat(rows(database)).containsExactly("kept=1");
+    }
+
+    @Test
+    void another_lookup_of_settings_refuses_plain_maps(GridDatabase database, @TempDir Path folder) throws Exception {
+        run(
+                Case.OTHER_LOOKUP,
+                new ChangedHazelcast(folder).replaceText(DynamicConfigurationAwareConfig.class, "default", "*"),
+                database);
+    }
+
+    @Test
+    void the_comparison_names_private_fields_and_changed_bodies_and_nothing_else(@TempDir Path folder)
+            throws Exception {
+        Path changed = new ChangedHazelcast(folder)
+                .renameField(StepSupplier.class, "currentRunnable")
+                .renameField(Class.forName(CONTEXT), "queryOptimizer")
+                .jar();
+
+        Run run = java(
+                folder,
+                System.getProperty("java.class.path"),
+                "src/build/CompareHazelcast.java",
+                "hazelcast-internals.txt",
+                ChangedHazelcast.original().toString(),
+                changed.toString());
+
+        assertThat(run.output())
+                .contains("removed  StepSupplier.currentRunnable: Runnable [private volatile]")
+                .contains("added    StepSupplier.currentRunnableRenamed: ", "body     StepSupplier.get(): Runnable")
+                .contains(CONTEXT + " (related)", "removed  MapServiceContextImpl.queryOptimizer: ")
+                .doesNotContain("StepSupplier.<init>")
+                .containsPattern("Changed: 1 of \\d+ listed classes, and 1 of \\d+ related");
+    }
+
+    private static Stream<String> rows(GridDatabase database) {
+        return Stream.of("shard-1", "shard-2")
+                .flatMap(shard ->
+                        database
+                                .query(shard, "SELECT key || '=' || value FROM kv.entries WHERE value IS NOT NULL")
+                                .stream());
+    }
+
+    /** The program has the assertions on its members. */
+    private static void run(Case chosen, ChangedHazelcast hazelcast, GridDatabase database)
+            throws IOException, InterruptedException {
+        Path settings = database.settings("members: 1\npartitions: 11\n" + database.yaml());
+        Files.writeString(
+                settings.resolveSibling(ChangedHazelcastMembers.PLAIN_MAPS),
+                "members: 1\npartitions: 11\nundeclared-maps: store\nsemantics: plain\n"
+                        + database.yaml(database.hosts()));
+        Run run = java(
+                Objects.requireNonNull(hazelcast.jar().getParent()),
+                classPathWith(hazelcast.jar()),
+                ChangedHazelcastMembers.class.getName(),
+                chosen.name(),
+                settings.toString());
+        assertThat(run.exitCode()).as(run.output()).isZero();
+    }
+
     private static Run run(String version, Path settings, Path folder) throws IOException, InterruptedException {
-        String jar = Path.of("target", "other-hazelcast", "hazelcast-" + version + ".jar")
-                .toString();
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> entry.matches(".*hazelcast-5[\\d.]+\\.jar") ? jar : entry)
+        Path jar = Path.of("target", "other-hazelcast", "hazelcast-" + version + ".jar");
+        return java(folder, classPathWith(jar), OtherHazelcastMember.class.getName(), settings.toString());
+    }
+
+    private static String classPathWith(Path hazelcast) {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> entry.matches(".*hazelcast-5[\\d.]+\\.jar") ? hazelcast.toString() : entry)
                 .collect(joining(File.pathSeparator));
+    }
+
+    private static Run java(Path folder, String classPath, String... program) throws IOException, InterruptedException {
         Path output = folder.resolve("output");
-        Process member = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        classPath,
-                        OtherHazelcastMember.class.getName(),
-                        settings.toString())
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classPath));
+        command.addAll(List.of(program));
+        Process member = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -3,7 +3,6 @@ package io.throughline.mapstore.feature.interceptors;
 import com.hazelcast.core.ReadOnly;
 import com.hazelcast.map.MapInterceptor;
 import com.hazelcast.map.impl.InterceptorRegistry;
-import com.hazelcast.map.impl.operation.PostJoinMapOperation;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.routing.Placement;
@@ -105,7 +104,10 @@ public final class InterceptedMaps implements Feature {
     /** A shard that does not answer in time is told later, because the interceptor is in force already. */
     private void tellShards(String map, boolean intercepted) {
         CompletableFuture<Void> told = mark(map, intercepted);
-        if (!isJoining()) {
+        // A joining member gets the interceptors of all maps on one thread, and must not wait, because partitions are
+        // already on their way. It is never the master, and addInterceptor waits for every member, so the master's wait
+        // is enough. All wait for a removal, or one member's could arrive after the mark of the next interceptor.
+        if (!intercepted || core.membership().isMaster()) {
             told.completeOnTimeout(null, core.config().write().timeout().toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         }
@@ -123,13 +125,6 @@ public final class InterceptedMaps implements Feature {
                 .filter(shard -> settings.isOn(shard.name()))
                 .map(shard -> shard.set(map, intercepted))
                 .toArray(CompletableFuture<?>[]::new));
-    }
-
-    /** A joining member gets the interceptors of all maps on one thread. It must not wait, because partitions are already on their way. */
-    private static boolean isJoining() {
-        return StackWalker.getInstance()
-                .walk(frames ->
-                        frames.anyMatch(frame -> frame.getClassName().equals(PostJoinMapOperation.class.getName())));
     }
 
     /** Hazelcast calls it on every member, and never on a partition thread. */

@@ -1,11 +1,12 @@
 package io.throughline.mapstore.feature.security;
 
-import com.hazelcast.internal.util.collection.Int2ObjectHashMap;
 import io.throughline.mapstore.config.Right;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ final class MessageRules {
     /** @param call the name of the type's codec */
     record Rule(String call, Right right, Subject subject) {}
 
-    private final Int2ObjectHashMap<Rule> byType = new Int2ObjectHashMap<>();
+    private final Map<Integer, Rule> byType = new HashMap<>();
 
     MessageRules() {
         try (InputStream file = MessageRules.class.getResourceAsStream("message-rules.txt")) {

@@ -33,7 +33,6 @@ import com.hazelcast.client.impl.protocol.task.map.MapSizeMessageTask;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.util.MapUtil;
 import com.hazelcast.internal.util.collection.PartitionIdSet;
 import com.hazelcast.map.impl.LocalMapStatsUtil;
 import com.hazelcast.map.impl.MapEntryReplacingEntryProcessor;
@@ -161,7 +160,7 @@ final class ClientCalls implements ClientMessages.Link {
         if (task instanceof MapClearMessageTask) {
             return writes.clear();
         }
-        return task instanceof MapSizeMessageTask ? (Object) MapUtil.toIntSize(rows.count()) : (Object) !rows.hasAny();
+        return task instanceof MapSizeMessageTask ? (Object) rows.size() : (Object) !rows.hasAny();
     }
 
     private Object query(AbstractMapQueryMessageTask task, StoredRows rows) {

@@ -6,7 +6,6 @@ import com.hazelcast.core.DistributedObject;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.internal.services.RemoteService;
-import com.hazelcast.internal.util.MapUtil;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.iterator.AbstractMapPartitionIterator;
@@ -89,7 +88,7 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
 
     @Override
     public int size() {
-        return answer(super::size, rows -> MapUtil.toIntSize(rows.count()));
+        return answer(super::size, StoredRows::size);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.hazelcast.Patches;
+import io.throughline.mapstore.hazelcast.correction.index.IndexScanProbe;
 import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.heap.HeapLimits;
@@ -120,6 +121,9 @@ public final class StoredCalls implements Feature {
                 unopened.putInto(hooks);
             }
         });
+        if (hasPlainMaps()) {
+            patches.install(Patch.TOLERANT_INDEXES, hooks -> IndexScanProbe.run(context));
+        }
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.throughline.mapstore.feature.wholemap;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.IterationType;
-import com.hazelcast.internal.util.SetUtil;
 import com.hazelcast.internal.util.SortingUtil;
 import com.hazelcast.internal.util.collection.PartitionIdSet;
 import com.hazelcast.map.impl.query.AggregationResult;
@@ -34,9 +33,7 @@ record StoredQueries(StoredRows rows, AnswerBudget budget, QueryResultSizeLimite
     private Result runOnce(Query asked, @Nullable PartitionIdSet partitions) {
         Query query = forSorting(asked);
         NodeEngine engine = rows.context().getNodeEngine();
-        PartitionIdSet covered = partitions == null
-                ? SetUtil.allPartitionIds(engine.getPartitionService().getPartitionCount())
-                : partitions;
+        PartitionIdSet covered = partitions == null ? allPartitions(engine) : partitions;
         Search search = new Search(
                 rows.optimized(query.getPredicate()), partitions, query.getIterationType() != IterationType.KEY);
         try (AnswerBudget.Claim claim = budget.open(query.getMapName())) {
@@ -157,5 +154,11 @@ record StoredQueries(StoredRows rows, AnswerBudget budget, QueryResultSizeLimite
             result.completeConstruction(partitions);
             return result;
         }
+    }
+
+    private static PartitionIdSet allPartitions(NodeEngine engine) {
+        PartitionIdSet all = new PartitionIdSet(engine.getPartitionService().getPartitionCount());
+        all.complement();
+        return all;
     }
 }

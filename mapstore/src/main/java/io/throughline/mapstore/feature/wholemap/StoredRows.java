@@ -151,6 +151,11 @@ final class StoredRows {
                 .sum();
     }
 
+    /** As {@link java.util.Map#size}, which stops at the largest int. */
+    int size() {
+        return (int) Math.min(count(), Integer.MAX_VALUE);
+    }
+
     boolean hasAny() {
         return following(() -> onShards(
                         null,

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.hook;
 
+import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.DistributedObject;
 import com.hazelcast.internal.dynamicconfig.ClusterWideConfigurationService;
@@ -13,6 +14,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,13 +41,40 @@ public final class ConfigHooks {
     }
 
     /** {@code getMapConfigOrNull} and {@code addMapConfig} go on seeing the entries as they were written. */
-    @SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast uses one searcher for all kinds of settings.
     public void replaceLookup(Lookup lookup) throws ReflectiveOperationException {
+        proveLookup();
+        replaceLookup(engine.getConfig(), lookup);
+    }
+
+    /** Checks on a configuration of its own that {@link #isFinding} tells the two calls apart. */
+    private void proveLookup() throws ReflectiveOperationException {
+        Config probe = new DynamicConfigurationAwareConfig(new Config(), engine.getProperties());
+        replaceLookup(probe, new Lookup() {
+            @Override
+            public MapConfig find(String map) {
+                return new MapConfig("found");
+            }
+
+            @Override
+            public MapConfig edit(String map, Supplier<MapConfig> hazelcasts) {
+                return new MapConfig("edited");
+            }
+        });
+        for (String map : List.of(DEFAULT, "other")) {
+            if (!probe.findMapConfig(map).getName().equals("found")
+                    || !probe.getMapConfig(map).getName().equals("edited")) {
+                throw new IllegalStateException("findMapConfig cannot be told from getMapConfig");
+            }
+        }
+    }
+
+    @SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast uses one searcher for all kinds of settings.
+    private static void replaceLookup(Config config, Lookup lookup) throws ReflectiveOperationException {
         ConfigSupplier<MapConfig> ofMaps = ConfigSearch.supplierFor(MapConfig.class);
         PrivateFields.<Searcher>wrap(
                 DynamicConfigurationAwareConfig.class,
                 "configSearcher",
-                engine.getConfig(),
+                config,
                 hazelcasts -> (name, fallback, kind) -> {
                     if (!kind.equals(ofMaps)) {
                         return hazelcasts.getConfig(name, fallback, kind);

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.probe;
 
-import com.hazelcast.internal.serialization.impl.SerializationConstants;
 import com.hazelcast.internal.serialization.impl.compact.FieldDescriptor;
 import com.hazelcast.nio.serialization.FieldKind;
 import io.throughline.mapstore.compact.CompactSchema;
@@ -47,7 +46,7 @@ public final class SchemaSearch {
         // A field lies behind the start of its object, so one pass reaches all of them.
         BitSet fields = new BitSet();
         for (int start = Serialized.PAYLOAD_OFFSET; start <= bytes.limit() - Long.BYTES; start++) {
-            if (fields.get(start) || bytes.getInt(start - Integer.BYTES) == SerializationConstants.TYPE_COMPACT) {
+            if (fields.get(start) || bytes.getInt(start - Integer.BYTES) == Serialized.COMPACT_TYPE) {
                 Known known = known(bytes.getLong(start)).orElse(null);
                 if (known != null) {
                     found.add(known.schema());

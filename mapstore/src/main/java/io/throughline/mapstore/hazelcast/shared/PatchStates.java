@@ -4,15 +4,18 @@ import com.hazelcast.instance.BuildInfoProvider;
 import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.PatchStatus.Kind;
 import io.throughline.mapstore.PatchStatus.State;
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.Patch;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
@@ -25,6 +28,9 @@ public final class PatchStates {
 
     public static final String SERVICE_NAME = "throughline:patch-states";
 
+    /** The Hazelcast or system property that lists the corrections which an untested build of Hazelcast may lack. */
+    public static final String RUN_WITHOUT = "throughline.run-without";
+
     /** Changes a member. It throws one of the listed exceptions, or a {@link LinkageError}, if this Hazelcast has other internals. */
     @FunctionalInterface
     public interface Installer {
@@ -35,6 +41,10 @@ public final class PatchStates {
 
     private final boolean enterprise = BuildInfoProvider.getBuildInfo().isEnterprise();
     private final Map<Patch, PatchStatus> statuses = new EnumMap<>(Patch.class);
+
+    /** The patches that are missing because of this build of Hazelcast, and not because of how the member was set up. */
+    private final Set<Patch> unfit = EnumSet.noneOf(Patch.class);
+
     private boolean logged;
 
     public PatchStates(Set<Patch> switchedOff) {
@@ -43,6 +53,7 @@ public final class PatchStates {
                 set(patch, State.SWITCHED_OFF, "speed-ups in throughline.yaml switches it off");
             } else if (isBarredByEdition(patch)) {
                 set(patch, State.MISSING, "this member runs Hazelcast Enterprise");
+                unfit.add(patch);
             } else if (patch.lackedBy().stock()) {
                 set(patch, State.MISSING, "this member was not started by grid-member or Throughline.join");
             } else {
@@ -57,7 +68,7 @@ public final class PatchStates {
 
     /**
      * Runs the installer of some patches, unless all of them are switched off or unavailable on this edition of Hazelcast. If only some are
-     * switched off, the installer has to leave those out ({@link #isSwitchedOff}).
+     * switched off, the installer has to leave those out ({@link #isSwitchedOff}). A patch with several installers is missing if one fails.
      *
      * @return whether the installer ran and succeeded
      */
@@ -70,12 +81,16 @@ public final class PatchStates {
         }
         try {
             installer.install();
-            mark(State.ACTIVE, "", wanted);
+            mark(State.ACTIVE, "", Arrays.stream(wanted).filter(this::fits).toArray(Patch[]::new));
             return true;
         } catch (ReflectiveOperationException | RuntimeException | LinkageError failure) {
             failed(failure, wanted);
             return false;
         }
+    }
+
+    private synchronized boolean fits(Patch patch) {
+        return !unfit.contains(patch);
     }
 
     /** Records that patches do not fit this Hazelcast. A few find that out only when they are first used. */
@@ -84,6 +99,7 @@ public final class PatchStates {
                 .filter(patch -> status(patch).state() == State.ACTIVE)
                 .toList();
         mark(State.MISSING, "this Hazelcast differs from 5.7.0 (" + failure + ")", patches);
+        unfit.addAll(List.of(patches));
         if (logged) {
             logMissing(lost.stream().map(this::status).toList());
         }
@@ -91,11 +107,40 @@ public final class PatchStates {
 
     /** If one of the needed patches is missing, the patch is missing for the same reason. */
     public synchronized void missingWithout(Patch patch, Patch... needed) {
-        Arrays.stream(needed)
+        for (Patch other : needed) {
+            if (status(other).state() == State.MISSING) {
+                mark(State.MISSING, status(other).reason(), patch);
+                if (!fits(other)) {
+                    unfit.add(patch);
+                }
+                return;
+            }
+        }
+    }
+
+    /**
+     * Refuses a build of Hazelcast on which corrections are missing. A tested build has them all, so its version is not asked: a
+     * changed jar may give any. The user accepts each correction by name, so that a later build which loses another is refused again.
+     *
+     * @param accepted the value of {@link #RUN_WITHOUT}
+     */
+    public synchronized void requireCorrections(@Nullable String accepted) {
+        List<PatchStatus> lacking = unfit.stream()
                 .map(this::status)
-                .filter(status -> status.state() == State.MISSING)
-                .findFirst()
-                .ifPresent(missing -> mark(State.MISSING, missing.reason(), patch));
+                .filter(PatchStatus::breaksPromise)
+                .toList();
+        List<String> names = lacking.stream().map(PatchStatus::name).toList();
+        if (List.of(Objects.requireNonNullElse(accepted, "").strip().split("\\s*,\\s*"))
+                .containsAll(names)) {
+            return;
+        }
+        StringBuilder message = new StringBuilder("this member would lack corrections on its build of Hazelcast "
+                + BuildInfoProvider.getBuildInfo().getVersion() + ", with which Throughline has not been tested.");
+        missingByReason(lacking, true)
+                .forEach((reason, lines) -> message.append("\nThese are missing, because " + reason + ":" + lines));
+        throw new StartRefusedException(message
+                + "\nUse the open-source hazelcast-5.7.0.jar. To accept these faults instead, set the Hazelcast or system property "
+                + RUN_WITHOUT + "=" + String.join(",", names) + " (docs/guides/stock-member.md)");
     }
 
     /** A patch that is switched off stays so. */
@@ -112,7 +157,7 @@ public final class PatchStates {
         return status(patch).state() == State.SWITCHED_OFF;
     }
 
-    private synchronized PatchStatus status(Patch patch) {
+    public synchronized PatchStatus status(Patch patch) {
         return Objects.requireNonNull(statuses.get(patch));
     }
 

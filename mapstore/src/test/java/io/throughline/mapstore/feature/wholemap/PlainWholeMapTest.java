@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.client.impl.proxy.ClientMapProxy;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PredicateConfig;
@@ -187,6 +188,10 @@ class PlainWholeMapTest {
             IMap<String, String> memory = tool.getMap(map.getName());
             memory.evictAll();
             assertThat(memory.size()).isZero();
+            int partition = tool.getPartitionService().getPartition("k1").getPartitionId();
+            assertThat(((ClientMapProxy<String, String>) memory).iterator(10, partition, true))
+                    .isExhausted();
+            assertThat(map.remove("k1", "another value")).isFalse();
             map.set("k0", "last");
             soon().untilAsserted(() -> assertThat(heard).containsExactly("UPDATED"));
             memory.destroy();

@@ -14,6 +14,7 @@ import com.hazelcast.query.impl.predicates.QueryOptimizer;
 import com.hazelcast.query.impl.predicates.VisitablePredicate;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.shared.MemoryScans;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
@@ -47,13 +48,23 @@ public final class GridIndexes implements QueryOptimizer {
             throws ReflectiveOperationException {
         // The optimizer comes first: without it, an index that leaves entries out would give wrong answers.
         hooks.queries().wrapOptimizer(hazelcasts -> new GridIndexes(hazelcasts, context));
-        hooks.queries().wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, maps));
+        hooks.queries().wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, context, maps));
         hooks.maps().wrapEventFilters(new TolerantFilters(context)::like);
     }
 
-    private static IndexProvider tolerant(IndexProvider plain, java.util.function.Predicate<String> maps) {
+    private static IndexProvider tolerant(
+            IndexProvider plain, MapServiceContext context, java.util.function.Predicate<String> maps) {
         return (node, config, extractors, serialization, copying, stats, partitions, partition, map) -> maps.test(map)
-                ? new TolerantIndex(node, config, serialization, extractors, copying, stats, partitions, map)
+                ? new TolerantIndex(
+                        node,
+                        config,
+                        serialization,
+                        extractors,
+                        copying,
+                        stats,
+                        partitions,
+                        map,
+                        () -> MemoryScans.refuseIfPlain(context.getMapContainer(map)))
                 : plain.createIndex(
                         node, config, extractors, serialization, copying, stats, partitions, partition, map);
     }

@@ -8,7 +8,6 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.serialization.InternalSerializationService;
 import com.hazelcast.internal.util.HashUtil;
 import com.hazelcast.map.impl.JsonMetadataInitializer;
-import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.MapFetchIndexOperation;
 import com.hazelcast.query.impl.CachedQueryEntry;
 import com.hazelcast.query.impl.IndexCopyBehavior;
@@ -17,7 +16,6 @@ import com.hazelcast.query.impl.Metadata;
 import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.query.impl.getters.Extractors;
 import io.throughline.mapstore.hazelcast.access.Serialization;
-import io.throughline.mapstore.hazelcast.shared.MemoryScans;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +45,7 @@ final class TolerantIndex extends IndexImpl {
 
     private static final StackWalker CALLERS = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    private final Node member;
+    private final Runnable beforeSqlScan;
     private final String map;
     private final int partitions;
 
@@ -69,9 +67,10 @@ final class TolerantIndex extends IndexImpl {
             IndexCopyBehavior copyBehavior,
             PerIndexStats stats,
             int partitions,
-            String map) {
+            String map,
+            Runnable beforeSqlScan) {
         super(node, config, serialization, extractors, copyBehavior, stats, partitions, map);
-        this.member = node;
+        this.beforeSqlScan = beforeSqlScan;
         this.map = map;
         this.partitions = partitions;
         this.uniqueKey = config.getType() == IndexType.BITMAP
@@ -224,12 +223,14 @@ final class TolerantIndex extends IndexImpl {
         }
     }
 
-    /** Every index scan of Hazelcast's SQL asks for this first, and the other methods that all of them call are final (5.7.0). */
+    /**
+     * Every index scan of Hazelcast's SQL asks for this first, and the other methods that all of them call are final (5.7.0). {@link
+     * IndexScanProbe} checks that when a member starts.
+     */
     @Override
     public IndexConfig getConfig() {
         if (CALLERS.getCallerClass() == MapFetchIndexOperation.class) {
-            MapService service = member.getNodeEngine().getService(MapService.SERVICE_NAME);
-            MemoryScans.refuseIfPlain(service.getMapServiceContext().getMapContainer(map));
+            beforeSqlScan.run();
         }
         return super.getConfig();
     }

@@ -5,7 +5,6 @@ import com.hazelcast.internal.locksupport.operations.UnlockBackupOperation;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.services.ServiceNamespace;
 import com.hazelcast.internal.services.ServiceNamespaceAware;
-import com.hazelcast.internal.util.ConcurrencyUtil;
 import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -167,7 +166,7 @@ final class Backups {
         @Override
         public void sendResponse(Operation operation, @Nullable Object response) {
             var unused = acknowledged.whenCompleteAsync(
-                    (ignored, failure) -> caller.sendResponse(operation, response), ConcurrencyUtil.CALLER_RUNS);
+                    (ignored, failure) -> caller.sendResponse(operation, response), Runnable::run);
         }
     }
 

@@ -52,7 +52,8 @@ final class Corrections {
         GridRecordStore records = GridRecordStore.of(state);
         records.turnBegins(state.getNow());
         Route corrected = records.route(routeOf(state), state);
-        Route route = RowDecides.around(InterceptorRoute.after(corrected, state), state);
+        Route route =
+                PrematureDelete.leftOut(RowDecides.around(InterceptorRoute.after(corrected, state), state), state);
         // The route is chosen first, because that makes a refused commit release its lock.
         Step<?> refusal = ServiceCheck.refusal(hazelcasts, state);
         if (refusal != null) {

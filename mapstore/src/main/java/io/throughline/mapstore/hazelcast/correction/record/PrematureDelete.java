@@ -1,13 +1,31 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import com.hazelcast.config.Config;
+import com.hazelcast.internal.locksupport.LockStore;
+import com.hazelcast.map.MapStoreAdapter;
+import com.hazelcast.map.impl.MapContainerImpl;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.RemoveIfSameOperation;
+import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
+import com.hazelcast.map.impl.operation.steps.RemoveOpSteps;
+import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep;
+import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import java.lang.StackWalker.Option;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a delete that Hazelcast sends too early. If a key is not in memory, {@code remove(key, expected)} calls the store's delete as
+ * Prevents a delete that Hazelcast sends too early. If a key is not in memory, {@code remove(key, expected)} calls the store's delete as
  * soon as it has loaded the value, and compares only afterwards (5.7.0, {@code RemoveIfSameOpSteps.LOAD}). If the values differ, the call
- * returns false although the row is gone. The store can ignore that delete, because the step DELETE sends another one if the values match.
+ * returns false although the row is gone. That delete is not needed, because the step DELETE sends another one if the values match.
+ *
+ * <p>Our record stores {@linkplain #leftOut replace the step}. Where a member has Hazelcast's own record stores, only the stack tells that
+ * delete from others, so such a member {@linkplain #proveRecognition proves} at its start that it does.
  */
 public final class PrematureDelete {
 
@@ -16,11 +34,28 @@ public final class PrematureDelete {
     /** Between the step and the store stand Hazelcast's own layers, five of them in 5.7.0. */
     private static final int NEAREST_FRAMES = 16;
 
+    private static final String PROBE = "throughline-probe";
+
     private PrematureDelete() {}
 
-    /** Throws a {@link LinkageError} now, and not during a delete, if this Hazelcast has other steps. */
-    public static void link() {
-        Objects.requireNonNull(RemoveIfSameOpSteps.LOAD);
+    /** Must be the outermost route, because the others recognize Hazelcast's step and may replace it themselves. */
+    static @Nullable Route leftOut(@Nullable Route usual, State state) {
+        if (!(state.getOperation() instanceof RemoveIfSameOperation)) {
+            return usual;
+        }
+        return hazelcasts -> {
+            IMapOpStep step = usual == null ? hazelcasts : usual.inPlaceOf(hazelcasts);
+            return step == RemoveIfSameOpSteps.LOAD
+                    ? RoutedStep.waiting(PrematureDelete::load, () -> step.nextStep(state))
+                    : step;
+        };
+    }
+
+    private static void load(State state) {
+        RemoveOpSteps.LOAD.runStep(state);
+        if (state.getOldValue() == null) {
+            state.setResult(false);
+        }
     }
 
     /** Whether the current call of the map store is such a delete. Costs a microsecond or two. */
@@ -30,5 +65,47 @@ public final class PrematureDelete {
         Class<?> loadStep = RemoveIfSameOpSteps.LOAD.getClass();
         return STACK.walk(
                 frames -> frames.limit(NEAREST_FRAMES).anyMatch(frame -> frame.getDeclaringClass() == loadStep));
+    }
+
+    /**
+     * Runs both steps on a map that the member does not know, through Hazelcast's own layers.
+     *
+     * @throws IllegalStateException if {@link #isCalling} misjudges one of their deletes
+     */
+    public static void proveRecognition(NodeEngineImpl engine) {
+        List<Boolean> ignored = new ArrayList<>();
+        State state = new State(recordsOf(engine, () -> ignored.add(isCalling())), null).setKey(engine.toData(PROBE));
+        RemoveIfSameOpSteps.LOAD.runStep(state);
+        if (ignored.contains(false)) {
+            throw new IllegalStateException("the early delete of remove(key, value) cannot be recognized");
+        }
+        RemoveIfSameOpSteps.DELETE.runStep(state);
+        if (!ignored.contains(false)) {
+            throw new IllegalStateException("the real delete of remove(key, value) would be ignored");
+        }
+    }
+
+    private static DefaultRecordStore recordsOf(NodeEngineImpl engine, Runnable onDelete) {
+        Config config = new Config();
+        config.getMapConfig(PROBE).getMapStoreConfig().setEnabled(true).setImplementation(new MapStoreAdapter<>() {
+            @Override
+            public Object load(Object key) {
+                return key;
+            }
+
+            @Override
+            public void delete(Object key) {
+                onDelete.run();
+            }
+        });
+        MapService service = engine.getService(MapService.SERVICE_NAME);
+        var map = new MapContainerImpl(PROBE, config, service.getMapServiceContext());
+        return new DefaultRecordStore(map, 0, null, engine.getLogger(PrematureDelete.class)) {
+            /** Hazelcast's would register the map with the member. */
+            @Override
+            protected @Nullable LockStore createLockStore() {
+                return null;
+            }
+        };
     }
 }
