@@ -38,7 +38,7 @@ public final class HealthServer implements AutoCloseable {
     private final Map<String, BiFunction<URI, Caller, Page>> sections = new ConcurrentHashMap<>();
     private final Map<String, Supplier<Page>> pages;
     private final boolean onLoopback;
-    private final Listener listener;
+    private final MixedListener listener;
 
     /** What a secure member's port needs. */
     public record Protection(SSLContext tls, PortGuard guard) {}
@@ -48,7 +48,7 @@ public final class HealthServer implements AutoCloseable {
         this.pages = Map.copyOf(pages);
         this.onLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
         this.listener = protection == null
-                ? new PlainListener(address, threads, request -> answer(request, null))
+                ? new MixedListener(address, null, request -> answer(request, null))
                 : new MixedListener(address, protection.tls(), request -> answer(request, protection.guard()));
     }
 

@@ -25,16 +25,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Speaks HTTP and HTTPS on one port, which the JDK's server cannot. The first byte tells them apart.
+ * Takes the connections of the health port. On a secure member it speaks HTTP and HTTPS on that one port, which the JDK's server cannot.
+ * The first byte tells them apart.
  *
  * <p>No caller can keep a probe waiting. Each connection has its own thread, one request and a deadline. When all places are taken, the
  * address with the most connections loses its oldest one. Thread-safe.
  */
-final class MixedListener implements Listener {
+final class MixedListener implements AutoCloseable {
 
     static final int MOST_CONNECTIONS = 128;
 
@@ -48,14 +50,15 @@ final class MixedListener implements Listener {
     private static final int SWEEP_MILLIS = 250;
 
     private final ServerSocket server;
-    private final SSLContext tls;
+    private final @Nullable SSLContext tls;
     private final Function<Request, CompletableFuture<Page>> pages;
     private final Semaphore places = new Semaphore(MOST_CONNECTIONS);
 
     /** The oldest comes first. */
     private final List<Visit> visits = new CopyOnWriteArrayList<>();
 
-    MixedListener(InetSocketAddress address, SSLContext tls, Function<Request, CompletableFuture<Page>> pages)
+    /** @param tls null for a member without security */
+    MixedListener(InetSocketAddress address, @Nullable SSLContext tls, Function<Request, CompletableFuture<Page>> pages)
             throws IOException {
         this.tls = tls;
         this.pages = pages;
@@ -127,12 +130,16 @@ final class MixedListener implements Listener {
                 socket.setTcpNoDelay(true);
                 byte[] first = socket.getInputStream().readNBytes(1);
                 InputStream consumed = new ByteArrayInputStream(first);
-                if (first.length == 1 && first[0] == TLS_HANDSHAKE) {
+                if (first.length == 0 || first[0] != TLS_HANDSHAKE) {
+                    answer(socket, new SequenceInputStream(consumed, socket.getInputStream()));
+                } else if (tls == null) {
+                    // The caller would otherwise wait for the handshake until the deadline.
+                    HttpSyntax.write(socket.getOutputStream(), Page.text(400, "This port has no TLS."), true);
+                    socket.shutdownOutput();
+                } else {
                     SSLSocket encrypted = (SSLSocket) tls.getSocketFactory().createSocket(socket, consumed, true);
                     encrypted.setSSLParameters(tls.getDefaultSSLParameters());
                     answer(encrypted, encrypted.getInputStream());
-                } else {
-                    answer(socket, new SequenceInputStream(consumed, socket.getInputStream()));
                 }
                 // Closing with unread bytes would reset the connection, and the caller could lose the answer.
                 socket.getInputStream().skipNBytes(HttpSyntax.LONGEST_HEAD);
@@ -178,8 +185,7 @@ final class MixedListener implements Listener {
         }
     }
 
-    @Override
-    public InetSocketAddress address() {
+    InetSocketAddress address() {
         return (InetSocketAddress) server.getLocalSocketAddress();
     }
 

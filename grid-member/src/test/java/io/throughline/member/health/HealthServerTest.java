@@ -1,7 +1,6 @@
 package io.throughline.member.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,22 +83,36 @@ class HealthServerTest {
     }
 
     @Test
-    void callers_that_send_nothing_are_cut_off() throws Exception {
+    void callers_that_send_nothing_do_not_keep_a_probe_waiting() throws Exception {
         List<Socket> silent = new ArrayList<>();
-        for (int i = 0; i < 10; i++) {
-            Socket socket = new Socket(
-                    InetAddress.getLoopbackAddress(), server.address().getPort());
-            socket.getOutputStream().write("GET /wel".getBytes(StandardCharsets.US_ASCII));
-            silent.add(socket);
-        }
+        try {
+            for (int i = 0; i < MixedListener.MOST_CONNECTIONS + 10; i++) {
+                silent.add(connect());
+                silent.get(i).getOutputStream().write("GET /wel".getBytes(StandardCharsets.US_ASCII));
+            }
 
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .untilAsserted(
-                        () -> assertThat(send("GET", "/well").statusCode()).isEqualTo(200));
-        for (Socket socket : silent) {
-            socket.close();
+            assertThat(send("GET", "/well").statusCode()).isEqualTo(200);
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
         }
+    }
+
+    @Test
+    void a_handshake_on_a_port_without_tls_is_answered_with_400() throws IOException {
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write(new byte[] {22, 3, 1});
+
+            assertThat(socket.getInputStream())
+                    .asString(StandardCharsets.US_ASCII)
+                    .startsWith("HTTP/1.1 400")
+                    .endsWith("This port has no TLS.\n");
+        }
+    }
+
+    private Socket connect() throws IOException {
+        return new Socket(InetAddress.getLoopbackAddress(), server.address().getPort());
     }
 
     private HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
