@@ -6,12 +6,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -119,17 +118,8 @@ public record GridState(Phase phase, long upPid, List<Member> members, List<Shar
 
     /** Replaces the file at once, so that a reader sees the old state or the new and nothing between. */
     public void write(Path file) {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {
-            // Forced to disk: after a loss of power the new name may else have no text behind it.
-            Files.writeString(
-                    draft,
-                    toJson().toPrettyString() + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.SYNC);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(file, toJson().toPrettyString() + "\n");
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, file + " can't be written: " + e, e);
         }

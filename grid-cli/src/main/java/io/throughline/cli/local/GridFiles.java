@@ -18,14 +18,13 @@ import io.throughline.member.init.MapChoice;
 import io.throughline.member.init.SecureFolder;
 import io.throughline.member.init.SecurityText;
 import io.throughline.member.process.MemberStartException;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +101,7 @@ public final class GridFiles {
             String renewed = "\nmembers: " + members.size() + "\n"
                     + addresses(
                             settings, shards.stream().map(GridParts::configOf).toList());
-            replace(settings, yours.above() + BEGIN + renewed + END + yours.below());
+            WholeFile.replace(settings, yours.above() + BEGIN + renewed + END + yours.below());
             // Here already: in migration.yaml a mistake has another line, and that file is no one's to correct.
             new GridConfigReader().read(settings);
             Files.writeString(
@@ -139,7 +138,7 @@ public final class GridFiles {
             Path settings = directory.throughlineYaml();
             boolean isNew = !Files.exists(settings);
             String yaml = isNew ? BEGIN + "\n" + END + MAPS : decoded(settings);
-            replace(settings, change.apply(yaml, isNew));
+            WholeFile.replace(settings, change.apply(yaml, isNew));
         } catch (GridConfigException | MemberStartException e) {
             throw new CommandFailed(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -186,7 +185,7 @@ public final class GridFiles {
     }
 
     private void renewMembers(int members, Yours yours) throws IOException {
-        replace(
+        WholeFile.replace(
                 directory.throughlineYaml(),
                 yours.above() + BEGIN + "\nmembers: " + members + "\n" + END + yours.below());
     }
@@ -226,21 +225,7 @@ public final class GridFiles {
                 .replacing(
                         text -> old.matcher(text).replaceAll(found -> moves.get(found.group())),
                         "List the members " + members + " in it");
-        replace(file, moved.yaml());
-    }
-
-    /** At once: a start that is killed, or loses its power, must not lose the maps that a user has written. */
-    static void replace(Path file, String text) throws IOException {
-        Path place = Files.exists(file) ? file.toRealPath() : file;
-        Path draft = place.resolveSibling(place.getFileName() + ".new");
-        Files.writeString(
-                draft,
-                text,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.SYNC);
-        Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        WholeFile.replace(file, moved.yaml());
     }
 
     /** What stands outside of the marks. */

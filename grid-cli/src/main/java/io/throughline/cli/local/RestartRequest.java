@@ -9,6 +9,7 @@ import io.throughline.cli.folder.GridState;
 import io.throughline.cli.terminal.FileTail;
 import io.throughline.localpostgres.Progress;
 import io.throughline.localpostgres.internal.LockFile;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ public final class RestartRequest implements AutoCloseable {
     void changeServers(String request) throws InterruptedException {
         try {
             Files.deleteIfExists(files.serversAnswer());
-            GridFiles.replace(files.serversRequest(), request);
+            WholeFile.replace(files.serversRequest(), request);
             while (isPending(files.serversRequest())) {
                 Thread.sleep(LOOK_EVERY_MILLIS);
             }

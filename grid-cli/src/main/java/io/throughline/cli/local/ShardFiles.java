@@ -42,7 +42,7 @@ public record ShardFiles(GridDirectory directory, Path throughlineYaml) {
         Map<String, PostgresUrl> urls = rememberedUrls();
         WholeFile.write(throughlineYaml, edit.apply(GridFiles.decoded(throughlineYaml)));
         if (!urls.isEmpty()) {
-            GridFiles.replace(
+            WholeFile.replace(
                     directory.postgresUrls(),
                     shardNames().stream()
                             .map(shard -> Objects.toString(urls.getOrDefault(shard, added), "") + "\n")

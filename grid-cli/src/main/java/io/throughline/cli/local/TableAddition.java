@@ -12,6 +12,7 @@ import io.throughline.member.doctor.Doctor;
 import io.throughline.member.init.GridSetup;
 import io.throughline.member.init.MapsText;
 import io.throughline.member.init.PostgresUrl;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +120,7 @@ public final class TableAddition {
                         "No map was added, because " + config.file()
                                 + " was edited in the meantime. Run this command again.");
             }
-            GridFiles.replace(directory.throughlineYaml(), after.yaml());
+            WholeFile.replace(directory.throughlineYaml(), after.yaml());
             return problems.notPermitted();
         });
     }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /** The small file beside a transfer's own, from which it is gone on with. Written whole or not at all; gone when done. */
@@ -36,10 +36,8 @@ public record Checkpoint(Path file) {
     }
 
     public void write(JsonNode content) {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(draft, content.toString());
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(file, content.toString());
         } catch (IOException e) {
             throw new CommandFailed(ExitCode.FAILED, "The checkpoint " + file + " can't be written: " + e, e);
         }

@@ -1,10 +1,10 @@
 package io.throughline.member.process;
 
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,10 +21,7 @@ public record RefusalFile(Path path) {
     /** Does not throw, because that would hide the reason itself. */
     public void write(String reason) {
         try {
-            Path draft = Files.writeString(
-                    Path.of(path + ".new"),
-                    reason.replaceAll("(?<=:)\\s*\\R\\s*", " ").replaceAll("\\s*\\R\\s*", "; "));
-            Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.replace(path, reason.replaceAll("(?<=:)\\s*\\R\\s*", " ").replaceAll("\\s*\\R\\s*", "; "));
         } catch (IOException e) {
             log.warn("The reason for the failed start could not be written to {}: {}", path, e.toString());
         }

@@ -1,11 +1,10 @@
 package io.throughline.member.running;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * The content of {@code --state-file}, which tells the program that started this member where to reach it.
@@ -17,10 +16,8 @@ record StateFile(String name, long pid, String member, String health) {
 
     /** Replaces the file atomically, so that a reader never sees half of it. */
     void write(Path file) {
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {
-            new ObjectMapper().writeValue(draft.toFile(), this);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(file, new ObjectMapper().writeValueAsString(this));
         } catch (IOException e) {
             throw new UncheckedIOException("can't write the state file " + file, e);
         }

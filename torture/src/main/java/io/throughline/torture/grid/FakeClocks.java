@@ -1,12 +1,11 @@
 package io.throughline.torture.grid;
 
 import io.throughline.localmembers.MemberProcessBuilder;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,10 +53,8 @@ public record FakeClocks(Path library, Path folder) {
      */
     public void set(int number, int seconds) {
         Path file = file(number);
-        Path draft = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.write(draft, List.of((seconds < 0 ? "" : "+") + seconds));
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            WholeFile.replace(file, (seconds < 0 ? "" : "+") + seconds + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException("can't write " + file, e);
         }
