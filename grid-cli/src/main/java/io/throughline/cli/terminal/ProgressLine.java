@@ -1,28 +1,39 @@
 package io.throughline.cli.terminal;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.DoubleFunction;
 
 /**
- * A bar that is drawn over itself on a terminal, and a plain line every few seconds elsewhere. Not thread-safe.
+ * A line that is drawn over itself on a terminal, and a plain line every few seconds elsewhere. Not thread-safe.
  */
 public final class ProgressLine {
 
     private static final int CELLS = 28;
-    private static final long TERMINAL_NANOS = 100_000_000L;
-    private static final long PLAIN_NANOS = 5_000_000_000L;
+    private static final Duration ON_A_TERMINAL = Duration.ofMillis(100);
+    private static final Duration ELSEWHERE = Duration.ofSeconds(5);
     private static final String ERASE_LINE = "\r\u001b[K";
 
-    private final PrintStream out;
+    private final Consumer<String> out;
     private final boolean terminal;
+    private final long pauseNanos;
     private final long begun = System.nanoTime();
-    private long last;
+    private long last = begun;
 
     public ProgressLine(PrintStream out, boolean terminal) {
+        this(text -> out.append(text).flush(), terminal, ON_A_TERMINAL);
+    }
+
+    /**
+     * @param out writes and flushes a text
+     * @param onTerminal the least time between two lines on a terminal
+     */
+    public ProgressLine(Consumer<String> out, boolean terminal, Duration onTerminal) {
         this.out = out;
         this.terminal = terminal;
-        this.last = begun;
+        this.pauseNanos = (terminal ? onTerminal : ELSEWHERE).toNanos();
     }
 
     /** On standard error, where ./grid says whether that is a terminal. */
@@ -32,41 +43,40 @@ public final class ProgressLine {
 
     /** @param total 0 where it isn't known */
     public void update(long done, long total, long entries) {
-        draw(() -> line(done, total, entries));
+        draw(seconds -> line(done, total, entries));
     }
 
     /** @param share of all that is done, 0 to 1 */
     public void show(double share, String text) {
-        draw(() -> bar(Math.min(1, share)) + "  " + text);
+        draw(seconds -> bar(Math.min(1, share)) + "  " + text);
     }
 
     /** What is done now; elsewhere than on a terminal nobody waits for it. */
     public void step(String text) {
         if (terminal) {
-            out.print(ERASE_LINE + text + " …");
-            out.flush();
+            out.accept(ERASE_LINE + text + " …");
         }
     }
 
-    private void draw(Supplier<String> line) {
+    /** Counts the time until the next line from now. */
+    public void restart() {
+        last = System.nanoTime();
+    }
+
+    /** @param line is given the seconds since the line before, and is called only if a line is due */
+    public void draw(DoubleFunction<String> line) {
         long now = System.nanoTime();
-        if (now - last < (terminal ? TERMINAL_NANOS : PLAIN_NANOS)) {
-            return;
-        }
-        last = now;
-        if (terminal) {
-            out.print(ERASE_LINE + line.get());
-            out.flush();
-        } else {
-            out.println(line.get());
+        if (now - last >= pauseNanos) {
+            String text = line.apply((now - last) / 1e9);
+            last = now;
+            out.accept(terminal ? ERASE_LINE + text : text + System.lineSeparator());
         }
     }
 
     /** Leaves a clean line behind. */
     public void end() {
         if (terminal) {
-            out.print(ERASE_LINE);
-            out.flush();
+            out.accept(ERASE_LINE);
         }
     }
 

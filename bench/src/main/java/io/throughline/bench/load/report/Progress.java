@@ -2,53 +2,36 @@ package io.throughline.bench.load.report;
 
 import io.throughline.bench.load.generator.LoadStep;
 import io.throughline.bench.load.generator.Stream;
+import io.throughline.cli.terminal.ProgressLine;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 
-/**
- * The load as it goes: one line that is drawn over itself on a terminal, a plain line every few seconds elsewhere. Rates and
- * percentiles are of the time since the line before. Not thread-safe.
- */
+/** Shows the load as it goes. Rates and percentiles are of the time since the line before. Not thread-safe. */
 public final class Progress {
 
-    private static final long TERMINAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long PLAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final String ERASE_LINE = "\r\u001b[K";
+    private static final Duration ON_A_TERMINAL = Duration.ofMillis(500);
 
     private final PrintWriter out;
-    private final boolean terminal;
-    private long lastNanos;
+    private final ProgressLine shown;
     private DirectShare lastPuts = DirectShare.NONE;
     private DirectShare lastGets = DirectShare.NONE;
 
     public Progress(PrintWriter out, boolean terminal) {
         this.out = out;
-        this.terminal = terminal;
+        this.shown = new ProgressLine(text -> out.append(text).flush(), terminal, ON_A_TERMINAL);
     }
 
     /** A step begins. */
     public void begin() {
-        lastNanos = System.nanoTime();
+        shown.restart();
         lastPuts = DirectShare.NONE;
         lastGets = DirectShare.NONE;
     }
 
     /** Call often; it writes when it is time to. */
     public void update(LoadStep step) {
-        long now = System.nanoTime();
-        if (now - lastNanos < (terminal ? TERMINAL_NANOS : PLAIN_NANOS)) {
-            return;
-        }
-        double seconds = (now - lastNanos) / 1e9;
-        String line = line(step, seconds);
-        lastNanos = now;
-        if (terminal) {
-            out.print(ERASE_LINE + line);
-        } else {
-            out.println(line);
-        }
-        out.flush();
+        shown.draw(seconds -> line(step, seconds));
     }
 
     private String line(LoadStep step, double seconds) {
@@ -100,9 +83,6 @@ public final class Progress {
 
     /** Leaves a clean line behind. */
     public void end() {
-        if (terminal) {
-            out.print(ERASE_LINE);
-            out.flush();
-        }
+        shown.end();
     }
 }
