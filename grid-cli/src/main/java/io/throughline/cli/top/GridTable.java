@@ -1,6 +1,7 @@
 package io.throughline.cli.top;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.throughline.mapstore.internal.Columns;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Lines of a given width from the members' document. */
@@ -220,20 +220,16 @@ public final class GridTable {
         }
         add("", Mood.PLAIN);
         add("latest events", Mood.HEAD);
-        int kinds = events.valueStream()
-                .mapToInt(event -> event.path("kind").asText().length())
-                .reduce(10, Math::max);
-        IntStream.range(0, Math.min(events.size(), room - 2))
-                .mapToObj(back -> events.path(events.size() - 1 - back))
-                .forEach(event -> add(
-                        String.format(
-                                Locale.ROOT,
-                                "%s %-" + kinds + "s %s %s",
-                                time(event),
-                                event.path("kind").asText(),
-                                event.path("subject").asText(),
-                                event.path("text").asText()),
-                        Mood.PLAIN));
+        Columns table = new Columns("%s %-10s %s %s");
+        for (int back = 1; back <= Math.min(events.size(), room - 2); back++) {
+            JsonNode event = events.path(events.size() - back);
+            table.add(
+                    time(event),
+                    event.path("kind").asText(),
+                    event.path("subject").asText(),
+                    event.path("text").asText());
+        }
+        table.lines().forEach(line -> add(line, Mood.PLAIN));
     }
 
     private void add(String text, Mood mood) {

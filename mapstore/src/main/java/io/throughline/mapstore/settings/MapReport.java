@@ -8,6 +8,7 @@ import com.hazelcast.spi.merge.DiscardMergePolicy;
 import com.hazelcast.spi.merge.PutIfAbsentMergePolicy;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.internal.Columns;
 import io.throughline.mapstore.inventory.Structure;
 import io.throughline.mapstore.writer.Membership;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Says for each configured map whether it is stored, and what differs from a member without Throughline. It needs no member. */
@@ -127,27 +127,21 @@ public final class MapReport {
         return new Line(map, (plain ? "plain" : "cache") + " (" + declaration.setting() + ")", differences);
     }
 
-    private static List<String> format(List<Line> ofMaps) {
-        List<Line> lines = new ArrayList<>(ofMaps);
-        lines.add(0, new Line("map", "stored", List.of("what differs")));
-        String columns = "  %-" + width(lines, Line::map) + "s  %-" + width(lines, Line::stored) + "s  %s";
-        List<String> table = new ArrayList<>();
+    private static List<String> format(List<Line> lines) {
+        Columns table = new Columns("  %-3s  %-6s  %s");
+        table.add("map", "stored", "what differs");
         for (Line line : lines) {
-            table.add(columns.formatted(
+            table.add(
                     shown(line.map()),
                     line.stored(),
-                    shown(line.differences().stream().findFirst().orElse("-"))));
-            line.differences().stream().skip(1).forEach(more -> table.add(columns.formatted("", "", shown(more))));
+                    shown(line.differences().stream().findFirst().orElse("-")));
+            line.differences().stream().skip(1).forEach(more -> table.add("", "", shown(more)));
         }
-        return table;
+        return table.lines();
     }
 
     /** Any client can choose a name. */
     private static String shown(String text) {
         return text.replaceAll("\\p{Cc}", "?");
-    }
-
-    private static int width(List<Line> lines, Function<Line, String> column) {
-        return lines.stream().map(column).mapToInt(String::length).max().orElseThrow();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.throughline.admin.move.ShardSize;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.internal.Columns;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,18 +13,13 @@ import java.util.Locale;
 record ShardSizes(List<ShardSize> sizes) {
 
     void print(Screen screen) {
-        String name =
-                "  %-" + sizes.stream().mapToInt(size -> size.shard().length()).reduce(5, Math::max) + "s";
-        screen.printRaw(String.format(Locale.ROOT, name + " %11s %14s %10s", "shard", "partitions", "rows", "bytes"));
+        Columns table = new Columns("  %-5s %11s %14s %10s");
+        table.add("shard", "partitions", "rows", "bytes");
         for (ShardSize size : sizes) {
-            screen.printRaw(String.format(
-                    Locale.ROOT,
-                    name + " %11d %,14d %10s",
-                    size.shard(),
-                    size.partitions().size(),
-                    size.rows(),
-                    new ByteCount(size.bytes())));
+            String rows = String.format(Locale.ROOT, "%,d", size.rows());
+            table.add(size.shard(), size.partitions().size(), rows, new ByteCount(size.bytes()));
         }
+        table.lines().forEach(screen::printRaw);
     }
 
     ArrayNode toJson() {

@@ -10,6 +10,7 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.SecurityConfig;
+import io.throughline.mapstore.internal.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,21 +62,13 @@ record StatusText(GridReport report) {
     }
 
     private static void print(Screen screen, List<Row> rows) {
-        int names = rows.stream().mapToInt(row -> row.name().length()).reduce(15, Math::max);
-        int addresses = rows.stream().mapToInt(row -> row.address().length()).reduce(16, Math::max);
         boolean pids = rows.stream().anyMatch(row -> row.pid() > 0);
+        Columns table = new Columns("  %-15s %-16s @|%s %-10s|@ " + (pids ? "%-10s %s" : "%s%s"));
         for (Row row : rows) {
-            screen.print(String.format(
-                            Locale.ROOT,
-                            "  %-" + names + "s %-" + addresses + "s @|%s %-10s|@ %s%s",
-                            row.name(),
-                            row.address(),
-                            row.colour(),
-                            row.state(),
-                            pids ? String.format(Locale.ROOT, "%-10s ", row.pid() > 0 ? "pid " + row.pid() : "") : "",
-                            row.remark())
-                    .stripTrailing());
+            String pid = row.pid() > 0 ? "pid " + row.pid() : "";
+            table.add(row.name(), row.address(), row.colour(), row.state(), pid, row.remark());
         }
+        table.lines().forEach(screen::print);
     }
 
     private void printWarnings(Screen screen) {
