@@ -1,6 +1,6 @@
 package io.throughline.localmembers;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ public record MemberState(String name, long pid, String member, String health) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new ObjectMapper().readValue(file.toFile(), MemberState.class));
+            return Optional.of(Json.MAPPER.readValue(file.toFile(), MemberState.class));
         } catch (IOException e) {
             throw new UncheckedIOException("can't read the state file " + file, e);
         }

@@ -1,7 +1,7 @@
 package io.throughline.localmembers;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -21,7 +21,6 @@ final class ReadyWait {
     private static final String COMPLAINT = "grid-member: ";
 
     private final MemberProcess member;
-    private final ObjectMapper json = new ObjectMapper();
 
     ReadyWait(MemberProcess member) {
         this.member = member;
@@ -83,7 +82,7 @@ final class ReadyWait {
             connection.setReadTimeout(ANSWER_MILLIS);
             boolean ready = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
             try (InputStream body = ready ? connection.getInputStream() : connection.getErrorStream()) {
-                JsonNode answer = json.readTree(body);
+                JsonNode answer = Json.MAPPER.readTree(body);
                 return ready ? "" : answer.path("reason").asText("a secure member tells why only after a login");
             }
         } catch (IOException e) {

@@ -1,8 +1,8 @@
 package io.throughline.torture;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.json.Json;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.page.JsonForm;
 import io.throughline.torture.page.TortureResult;
@@ -104,7 +104,7 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                     .put("mismatches", feed.mismatches());
         }
         if (evidence.moves() != null) {
-            json.set("moves", new ObjectMapper().valueToTree(evidence.moves()));
+            json.set("moves", Json.MAPPER.valueToTree(evidence.moves()));
         }
         return json;
     }

@@ -1,9 +1,9 @@
 package io.throughline.bench.compare;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
+import io.throughline.mapstore.json.Json;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 
@@ -13,8 +13,7 @@ public final class ComparisonJson {
     private ComparisonJson() {}
 
     public static ObjectNode of(ComparisonResult outcome) {
-        ObjectMapper json = new ObjectMapper();
-        ObjectNode root = json.createObjectNode();
+        ObjectNode root = Json.object();
         Plan plan = outcome.plan();
         root.put("rounds", plan.rounds())
                 .put("warmUpSeconds", plan.warmUp().toMillis() / 1e3)
@@ -49,15 +48,15 @@ public final class ComparisonJson {
                     .put("warmUpSeconds", measured.warmUp().toMillis() / 1e3)
                     .put("warm", measured.cost().compiling().warm())
                     .put("perSecond", measured.perSecond());
-            node.setAll(json.<ObjectNode>valueToTree(measured.report()));
-            node.set("cost", json.valueToTree(measured.cost()));
+            node.setAll(Json.MAPPER.<ObjectNode>valueToTree(measured.report()));
+            node.set("cost", Json.MAPPER.valueToTree(measured.cost()));
         }
         for (Proof proof : outcome.proofs()) {
             ObjectNode node = root.withArray("proofs").addObject();
             node.put("round", proof.round() + 1)
                     .put("peer", proof.peer().id())
                     .put("holds", proof.report().holds());
-            node.setAll(json.<ObjectNode>valueToTree(proof.report()));
+            node.setAll(Json.MAPPER.<ObjectNode>valueToTree(proof.report()));
         }
         outcome.mishaps().forEach(mishap -> root.withArray("notMeasured").add(mishap.toString()));
         return root;

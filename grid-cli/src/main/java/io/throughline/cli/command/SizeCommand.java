@@ -1,6 +1,5 @@
 package io.throughline.cli.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.JsonOption;
@@ -8,6 +7,7 @@ import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.sizing.KeptSize;
 import io.throughline.cli.sizing.TimeSpan;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.json.Json;
 import io.throughline.member.doctor.CacheSize;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -129,8 +129,7 @@ final class SizeCommand implements Callable<Integer> {
     private void report(KeptSize kept) {
         CacheSize size = kept.recent();
         if (json.wanted()) {
-            json.print(new ObjectMapper()
-                    .createObjectNode()
+            json.print(Json.object()
                     .put("entries", size.entries())
                     .put("entryBytes", size.entryBytes())
                     .put("copies", size.copies())

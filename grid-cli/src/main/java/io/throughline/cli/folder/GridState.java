@@ -2,10 +2,10 @@ package io.throughline.cli.folder;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.json.Json;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.net.URI;
@@ -104,7 +104,7 @@ public record GridState(Phase phase, long upPid, List<Member> members, List<Shar
             return Optional.empty();
         }
         try {
-            return Optional.of(parse(new ObjectMapper().readTree(file.toFile())));
+            return Optional.of(parse(Json.MAPPER.readTree(file.toFile())));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,
@@ -126,7 +126,7 @@ public record GridState(Phase phase, long upPid, List<Member> members, List<Shar
     }
 
     private ObjectNode toJson() {
-        ObjectNode root = new ObjectMapper().createObjectNode();
+        ObjectNode root = Json.object();
         root.put("format", FORMAT);
         root.put("phase", phase.name().toLowerCase(Locale.ROOT));
         root.put("upPid", upPid);

@@ -1,9 +1,9 @@
 package io.throughline.cli.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.json.Json;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +24,7 @@ public record RestartOutcome(ExitCode exitCode, List<String> restarted, List<Str
 
     /** The field names are those of {@code restart --json}, and a later release reads them from a running {@code up}. */
     public ObjectNode toJson() {
-        ObjectNode json = new ObjectMapper().createObjectNode().put("exitCode", exitCode.status());
+        ObjectNode json = Json.object().put("exitCode", exitCode.status());
         restarted.forEach(json.putArray("restarted")::add);
         remaining.forEach(json.putArray("remaining")::add);
         problems.forEach(json.putArray("problems")::add);

@@ -1,6 +1,5 @@
 package io.throughline.cli.local;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
@@ -9,6 +8,7 @@ import io.throughline.cli.folder.GridState;
 import io.throughline.cli.terminal.FileTail;
 import io.throughline.localpostgres.Progress;
 import io.throughline.localpostgres.internal.LockFile;
+import io.throughline.mapstore.json.Json;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ public final class RestartRequest implements AutoCloseable {
                         ExitCode.FAILED,
                         "'./grid up' ended, or could not report how the restart went. See './grid status' and './grid logs up'.");
             }
-            return RestartOutcome.of(new ObjectMapper().readTree(files.outcome().toFile()));
+            return RestartOutcome.of(Json.MAPPER.readTree(files.outcome().toFile()));
         } catch (IOException e) {
             throw unusable(files, e);
         }

@@ -1,9 +1,9 @@
 package io.throughline.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
+import io.throughline.mapstore.json.Json;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public record Checkpoint(Path file) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new ObjectMapper().readTree(file.toFile()));
+            return Optional.of(Json.MAPPER.readTree(file.toFile()));
         } catch (IOException e) {
             throw damaged(e);
         }

@@ -2,6 +2,8 @@ package io.throughline.member.console;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
+import io.throughline.mapstore.json.Json;
+import java.io.IOException;
 import java.io.Serializable;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +27,11 @@ final class AskFigures implements Callable<byte[]>, HazelcastInstanceAware, Seri
     }
 
     @Override
-    public byte[] call() {
+    public byte[] call() throws IOException {
         HazelcastInstance member = hazelcast;
         Object own = member == null ? null : member.getUserContext().get(OwnFigures.class.getName());
         if (own instanceof OwnFigures figures) {
-            return Json.bytes(figures.since(since));
+            return Json.MAPPER.writeValueAsBytes(figures.since(since));
         }
         throw new IllegalStateException("this member has no figures yet");
     }

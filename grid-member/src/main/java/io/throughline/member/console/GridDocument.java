@@ -6,6 +6,7 @@ import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.mapstore.internal.ShardReport.Standby;
 import io.throughline.mapstore.internal.ShardReport.Writer;
+import io.throughline.mapstore.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -80,14 +81,14 @@ record GridDocument(
 
     /** As the page of this member itself shows it: it has just been asked. */
     static ObjectNode member(MemberFigures figures) {
-        return Json.object(figures).put("ageMillis", 0);
+        return Json.MAPPER.<ObjectNode>valueToTree(figures).put("ageMillis", 0);
     }
 
     static ObjectNode member(OtherMembers.Answer answer) {
         MemberFigures figures = answer.figures();
         ObjectNode member = figures == null
-                ? Json.object(MemberFigures.unknown(answer.identity(), answer.address()))
-                : Json.object(figures);
+                ? Json.MAPPER.valueToTree(MemberFigures.unknown(answer.identity(), answer.address()))
+                : Json.MAPPER.valueToTree(figures);
         return member.put("state", answer.state()).put("ageMillis", answer.ageMillis());
     }
 

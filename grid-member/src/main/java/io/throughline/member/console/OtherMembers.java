@@ -4,7 +4,8 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.ExecutionCallback;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IExecutorService;
-import java.io.UncheckedIOException;
+import io.throughline.mapstore.json.Json;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -161,8 +162,8 @@ final class OtherMembers {
 
     private static @Nullable MemberFigures read(Known known, byte[] json) {
         try {
-            return Json.figures(json);
-        } catch (UncheckedIOException e) {
+            return Json.readKnownFields(json, MemberFigures.class);
+        } catch (IOException e) {
             log.warn("the figures of {} can't be read", known.address, e);
             return null;
         }

@@ -1,9 +1,9 @@
 package io.throughline.member.doctor;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
+import io.throughline.mapstore.json.Json;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -75,7 +75,7 @@ public record Diagnosis(List<Finding> findings) {
     }
 
     public ObjectNode toJson() {
-        ObjectNode root = new ObjectMapper().createObjectNode().put("keepsPromises", keepsPromises());
+        ObjectNode root = Json.object().put("keepsPromises", keepsPromises());
         var array = root.putArray("findings");
         findings.forEach(finding -> array.addObject()
                 .put("level", finding.level().name().toLowerCase(Locale.ROOT).replace('_', '-'))

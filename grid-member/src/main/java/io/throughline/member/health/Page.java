@@ -1,7 +1,7 @@
 package io.throughline.member.health;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.mapstore.json.Json;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -14,8 +14,6 @@ import java.util.Map;
  */
 public record Page(int status, String contentType, String body, Map<String, String> headers) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     public Page {
         headers = Map.copyOf(headers);
     }
@@ -26,7 +24,7 @@ public record Page(int status, String contentType, String body, Map<String, Stri
 
     public static Page json(int status, Object body) {
         try {
-            return new Page(status, "application/json", JSON.writeValueAsString(body) + "\n");
+            return new Page(status, "application/json", Json.MAPPER.writeValueAsString(body) + "\n");
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

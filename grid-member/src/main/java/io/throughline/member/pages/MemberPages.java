@@ -1,8 +1,8 @@
 package io.throughline.member.pages;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.cluster.Member;
+import io.throughline.mapstore.json.Json;
 import io.throughline.member.console.MemberIdentity;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +35,7 @@ public interface MemberPages {
         if (!answer.startsWith("{")) {
             throw new IOException("it says: " + answer.lines().findFirst().orElse("nothing"));
         }
-        return new ObjectMapper().readTree(answer);
+        return Json.MAPPER.readTree(answer);
     }
 
     /** @param health the base URL of the health port of a member that needs no {@link GridLogin} */

@@ -1,6 +1,6 @@
 package io.throughline.member.running;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.mapstore.json.Json;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +17,7 @@ record StateFile(String name, long pid, String member, String health) {
     /** Replaces the file atomically, so that a reader never sees half of it. */
     void write(Path file) {
         try {
-            WholeFile.replace(file, new ObjectMapper().writeValueAsString(this));
+            WholeFile.replace(file, Json.MAPPER.writeValueAsString(this));
         } catch (IOException e) {
             throw new UncheckedIOException("can't write the state file " + file, e);
         }

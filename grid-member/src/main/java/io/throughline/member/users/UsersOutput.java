@@ -1,7 +1,6 @@
 package io.throughline.member.users;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.admin.CurrentShards;
 import io.throughline.admin.users.ListedUser;
@@ -12,6 +11,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,7 +103,7 @@ final class UsersOutput {
     }
 
     private static ObjectNode document(List<ListedUser> users) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        ObjectNode document = Json.object();
         ArrayNode all = document.putArray("users");
         for (ListedUser user : users) {
             ObjectNode one = all.addObject().put("name", user.name());

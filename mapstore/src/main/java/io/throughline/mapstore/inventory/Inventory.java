@@ -1,7 +1,6 @@
 package io.throughline.mapstore.inventory;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +17,6 @@ import java.util.stream.Collectors;
 public record Inventory(List<Structure> structures, List<String> gaps) {
 
     private static final int NAMED = 20;
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     public Inventory {
         structures =
@@ -50,11 +47,11 @@ public record Inventory(List<Structure> structures, List<String> gaps) {
     }
 
     public static Inventory fromJson(byte[] json) throws IOException {
-        return JSON.readValue(json, Inventory.class);
+        return Json.readKnownFields(json, Inventory.class);
     }
 
     public byte[] toJson() throws IOException {
-        return JSON.writeValueAsBytes(this);
+        return Json.MAPPER.writeValueAsBytes(this);
     }
 
     /** Keeps the structures that hold data which no store has. */

@@ -2,8 +2,8 @@ package io.throughline.torture.clients;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.throughline.mapstore.json.Json;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Wire {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private Wire() {}
 
     record Question(long id, Request request) {}
@@ -46,7 +44,7 @@ final class Wire {
     }
 
     static String question(Question question) {
-        ObjectNode line = JSON.createObjectNode()
+        ObjectNode line = Json.object()
                 .put("id", question.id())
                 .put("map", question.request().map().name())
                 .put("call", question.request().call().name());
@@ -65,7 +63,7 @@ final class Wire {
 
     static String response(Response response) {
         Answer answer = response.answer();
-        ObjectNode line = JSON.createObjectNode()
+        ObjectNode line = Json.object()
                 .put("id", response.id())
                 .put("invoked", answer.invoked())
                 .put("completed", answer.completed())
@@ -153,7 +151,7 @@ final class Wire {
 
     private static JsonNode parse(String text) {
         try {
-            return JSON.readTree(text);
+            return Json.MAPPER.readTree(text);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("not a line of JSON: " + text, e);
         }

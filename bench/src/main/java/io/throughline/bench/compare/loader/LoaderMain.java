@@ -1,7 +1,7 @@
 package io.throughline.bench.compare.loader;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.bench.compare.peers.MainThread;
+import io.throughline.mapstore.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,18 +30,17 @@ public final class LoaderMain {
         PrintStream answers = System.out;
         // Nothing but answers goes there.
         System.setOut(System.err);
-        ObjectMapper json = new ObjectMapper();
         BufferedReader orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        try (Loader loader = new Loader(json.readValue(orders.readLine(), LoaderSetup.class))) {
+        try (Loader loader = new Loader(Json.MAPPER.readValue(orders.readLine(), LoaderSetup.class))) {
             answers.println("{}");
             for (String line = orders.readLine(); line != null; line = orders.readLine()) {
                 Object answer = switch (line) {
                     case REMEMBER -> loader.remember();
-                    case FILL -> loader.fill(json.readValue(orders.readLine(), Double.class));
+                    case FILL -> loader.fill(Json.MAPPER.readValue(orders.readLine(), Double.class));
                     case PROVE -> loader.prove();
-                    default -> loader.run(json.readValue(line, StepOrder.class));
+                    default -> loader.run(Json.MAPPER.readValue(line, StepOrder.class));
                 };
-                answers.println(json.writeValueAsString(answer));
+                answers.println(Json.MAPPER.writeValueAsString(answer));
             }
         }
         // Hazelcast leaves threads behind for a while.

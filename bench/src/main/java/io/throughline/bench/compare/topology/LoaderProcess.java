@@ -1,12 +1,12 @@
 package io.throughline.bench.compare.topology;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.bench.compare.loader.LoaderMain;
 import io.throughline.bench.compare.loader.LoaderSetup;
 import io.throughline.bench.compare.loader.ProofReport;
 import io.throughline.bench.compare.loader.StepOrder;
 import io.throughline.bench.compare.loader.StepReport;
+import io.throughline.mapstore.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,6 @@ public final class LoaderProcess implements AutoCloseable {
     /** Beyond a step's length: its last answers are waited for. */
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(60);
 
-    private final ObjectMapper json = new ObjectMapper();
     private final ChildJvm process;
 
     private LoaderProcess(ChildJvm process) {
@@ -84,7 +83,7 @@ public final class LoaderProcess implements AutoCloseable {
 
     private String written(Object order) {
         try {
-            return json.writeValueAsString(order);
+            return Json.MAPPER.writeValueAsString(order);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(order + " can't be written", e);
         }
@@ -92,7 +91,7 @@ public final class LoaderProcess implements AutoCloseable {
 
     private <T> T read(String line, Class<T> type) {
         try {
-            return json.readValue(line, type);
+            return Json.MAPPER.readValue(line, type);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the load generator said " + line, e);
         }

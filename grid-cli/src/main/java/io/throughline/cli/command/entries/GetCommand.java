@@ -1,6 +1,5 @@
 package io.throughline.cli.command.entries;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridAccessOptions;
@@ -9,6 +8,7 @@ import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.OneOperation;
 import io.throughline.cli.shards.RowLookup;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.json.Json;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import java.io.IOException;
@@ -80,8 +80,7 @@ public final class GetCommand implements Callable<Integer> {
         }
         ShownEnd end = value != null && table.has(Trait.ROW_ENDS) ? end(running, table, screen) : ShownEnd.NONE;
         if (json.wanted()) {
-            json.print(new ObjectMapper()
-                    .createObjectNode()
+            json.print(Json.object()
                     .put("map", map)
                     .put("key", key)
                     .put("present", value != null)

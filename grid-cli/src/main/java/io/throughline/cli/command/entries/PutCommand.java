@@ -1,6 +1,5 @@
 package io.throughline.cli.command.entries;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridAccessOptions;
@@ -15,6 +14,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.internal.Serialized;
+import io.throughline.mapstore.json.Json;
 import io.throughline.mapstore.row.EntryEnd;
 import io.throughline.mapstore.row.ValueType;
 import java.io.IOException;
@@ -134,8 +134,7 @@ public final class PutCommand implements Callable<Integer> {
         double millis = (System.nanoTime() - begun) / 1e6;
         KeyHint.say(Screen.of(spec.commandLine()), running.table(map), key);
         if (json.wanted()) {
-            json.print(new ObjectMapper()
-                    .createObjectNode()
+            json.print(Json.object()
                     .put("map", map)
                     .put("key", key)
                     .put("outcome", "written")

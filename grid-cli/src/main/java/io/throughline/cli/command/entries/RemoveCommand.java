@@ -1,6 +1,5 @@
 package io.throughline.cli.command.entries;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.map.IMap;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridAccessOptions;
@@ -8,6 +7,7 @@ import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.OneOperation;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.json.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,11 +44,7 @@ public final class RemoveCommand implements Callable<Integer> {
         OneOperation.write(running, map, "remove", key, IMap::delete);
         KeyHint.say(Screen.of(spec.commandLine()), running.table(map), key);
         if (json.wanted()) {
-            json.print(new ObjectMapper()
-                    .createObjectNode()
-                    .put("map", map)
-                    .put("key", key)
-                    .put("outcome", "removed"));
+            json.print(Json.object().put("map", map).put("key", key).put("outcome", "removed"));
         } else {
             Screen.of(spec.commandLine()).print("removed");
         }

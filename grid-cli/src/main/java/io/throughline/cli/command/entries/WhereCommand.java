@@ -1,6 +1,5 @@
 package io.throughline.cli.command.entries;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.ExitCode;
@@ -20,6 +19,7 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.json.Json;
 import io.throughline.mapstore.table.RowSummary;
 import io.throughline.mapstore.table.ScannedRow;
 import io.throughline.mapstore.table.Table;
@@ -156,8 +156,7 @@ public final class WhereCommand implements Callable<Integer> {
 
     private ObjectNode toJson(
             PartitionPlace place, String shard, Map<String, RowLookup.Found> rows, Optional<ShardStatus> read) {
-        ObjectNode root = new ObjectMapper()
-                .createObjectNode()
+        ObjectNode root = Json.object()
                 .put("map", map)
                 .put("key", key)
                 .put("partition", place.partition())

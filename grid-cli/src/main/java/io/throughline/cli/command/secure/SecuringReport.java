@@ -1,11 +1,11 @@
 package io.throughline.cli.command.secure;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.MemberProtection;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
+import io.throughline.mapstore.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +22,7 @@ record SecuringReport(ExitCode exitCode, @Nullable Mode mode, List<MemberProtect
     }
 
     ObjectNode toJson() {
-        ObjectNode json = new ObjectMapper()
-                .createObjectNode()
-                .put("secure", isSecure())
-                .put("mode", mode == null ? "off" : mode.key());
+        ObjectNode json = Json.object().put("secure", isSecure()).put("mode", mode == null ? "off" : mode.key());
         for (MemberProtection member : members) {
             ObjectNode one = json.withArray("members")
                     .addObject()

@@ -1,11 +1,11 @@
 package io.throughline.cli.command.shards;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.throughline.admin.move.ShardSize;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.internal.Columns;
+import io.throughline.mapstore.json.Json;
 import java.util.List;
 import java.util.Locale;
 
@@ -23,7 +23,7 @@ record ShardSizes(List<ShardSize> sizes) {
     }
 
     ArrayNode toJson() {
-        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        ArrayNode all = Json.MAPPER.createArrayNode();
         for (ShardSize size : sizes) {
             all.addObject()
                     .put("name", size.shard())

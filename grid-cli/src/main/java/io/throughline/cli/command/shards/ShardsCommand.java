@@ -1,6 +1,5 @@
 package io.throughline.cli.command.shards;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.admin.move.MoveException;
 import io.throughline.admin.move.ShardSize;
@@ -21,6 +20,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.json.Json;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.Connection;
@@ -96,10 +96,8 @@ public final class ShardsCommand implements Callable<Integer> {
         ShardSizes sizes = new ShardSizes(ShardSize.of(config, placement));
         Optional<ShownMove> move = ShownMove.among(site.askServers(config));
         if (json.wanted()) {
-            ObjectNode root = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("enabled", placement.isEnabled())
-                    .put("version", placement.version());
+            ObjectNode root =
+                    Json.object().put("enabled", placement.isEnabled()).put("version", placement.version());
             root.set("shards", sizes.toJson());
             root.set("move", move.map(ShownMove::toJson).orElse(null));
             json.print(root);

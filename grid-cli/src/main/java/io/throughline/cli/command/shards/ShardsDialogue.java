@@ -1,7 +1,6 @@
 package io.throughline.cli.command.shards;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.admin.move.Move;
 import io.throughline.admin.move.MoveException;
@@ -23,6 +22,7 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.json.Json;
 import io.throughline.member.init.GridRoles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,7 +88,7 @@ final class ShardsDialogue {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    private final ObjectNode report = JsonNodeFactory.instance.objectNode();
+    private final ObjectNode report = Json.object();
     private final CountDownLatch reported = new CountDownLatch(1);
     private volatile @Nullable ShardsChange begun;
 

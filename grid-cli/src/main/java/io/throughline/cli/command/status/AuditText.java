@@ -1,11 +1,11 @@
 package io.throughline.cli.command.status;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.audit.AuditResult;
 import io.throughline.cli.audit.Difference;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -84,7 +84,7 @@ record AuditText(Map<String, AuditResult> maps) {
 
     /** The top level adds all maps up, and {@code maps} has each one's figures. */
     ObjectNode toJson() {
-        ObjectNode root = new ObjectMapper().createObjectNode();
+        ObjectNode root = Json.object();
         addFigures(root, String.join(",", maps.keySet()), AuditResult.sum(maps.values()));
         ArrayNode differences = root.putArray("differences");
         ArrayNode undecided = root.putArray("undecided");

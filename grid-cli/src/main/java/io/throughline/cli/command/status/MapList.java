@@ -1,6 +1,5 @@
 package io.throughline.cli.command.status;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.CommandFailed;
@@ -12,6 +11,7 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.config.UserTableConfig;
+import io.throughline.mapstore.json.Json;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -30,7 +30,7 @@ public final class MapList {
             throw new CommandFailed(ExitCode.FAILED, "The maps on " + shard + " cannot be listed: " + reason);
         });
         if (json.wanted()) {
-            json.print(addTo(new ObjectMapper().createObjectNode(), existing));
+            json.print(addTo(Json.object(), existing));
         } else {
             existing.names().forEach(screen::printRaw);
         }

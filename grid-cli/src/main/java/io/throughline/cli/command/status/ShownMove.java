@@ -1,9 +1,9 @@
 package io.throughline.cli.command.status;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.shards.NodeState;
 import io.throughline.mapstore.internal.MoveState;
+import io.throughline.mapstore.json.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -31,8 +31,7 @@ public record ShownMove(MoveState state) {
     }
 
     public ObjectNode toJson() {
-        return JsonNodeFactory.instance
-                .objectNode()
+        return Json.object()
                 .put("source", state.source())
                 .put("receiver", state.receiver())
                 .put("partitions", state.partitions().size())

@@ -1,6 +1,5 @@
 package io.throughline.cli.command.status;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.client.ShardLoads;
@@ -8,6 +7,7 @@ import io.throughline.cli.shards.NodeState;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.source.GridSource.Supervision;
 import io.throughline.mapstore.inventory.Structure;
+import io.throughline.mapstore.json.Json;
 import java.util.Locale;
 
 /** A {@link GridReport} for scripts. Its fields are public: docs/public/json.txt lists them. Stateless. */
@@ -19,8 +19,7 @@ public final class StatusJson {
         Supervision up = report.supervision();
         WriteSafety safety = report.safety();
         String phaseWithoutUp = report.unreachable() ? "unreachable" : "running";
-        ObjectNode root = new ObjectMapper()
-                .createObjectNode()
+        ObjectNode root = Json.object()
                 .put("directory", report.folder().toString())
                 .put("phase", up == null ? phaseWithoutUp : up.phase().name().toLowerCase(Locale.ROOT))
                 .put("ready", report.ready())

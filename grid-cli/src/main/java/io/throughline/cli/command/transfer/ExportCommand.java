@@ -1,6 +1,5 @@
 package io.throughline.cli.command.transfer;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.GridAccessOptions;
@@ -14,6 +13,7 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.exporting.ExportJob;
 import io.throughline.mapstore.config.Right;
+import io.throughline.mapstore.json.Json;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.nio.file.Path;
@@ -129,8 +129,7 @@ public final class ExportCommand implements Callable<Integer> {
             screen.sayRaw(text(job.toStream(new FileOutputStream(FileDescriptor.out))));
         } else if (json.wanted()) {
             ExportJob.Report report = job.toFile();
-            json.print(new ObjectMapper()
-                    .createObjectNode()
+            json.print(Json.object()
                     .put("map", map)
                     .put("entries", report.entries())
                     .put("bytes", report.bytes())

@@ -1,6 +1,5 @@
 package io.throughline.cli.command.transfer;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
@@ -26,6 +25,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.ValueFormat;
+import io.throughline.mapstore.json.Json;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Table;
@@ -336,8 +336,7 @@ public @Command(
 
     private void print(Screen screen, ImportJob.Report report) {
         if (json.wanted()) {
-            json.print(new ObjectMapper()
-                    .createObjectNode()
+            json.print(Json.object()
                     .put("map", map)
                     .put("written", report.written())
                     .put("skipped", report.skipped())

@@ -1,12 +1,12 @@
 package io.throughline.cli.command.transfer;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.movein.MoveIn;
 import io.throughline.cli.movein.Tally;
 import io.throughline.cli.movein.Tally.Kind;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.json.Json;
 import io.throughline.mapstore.row.RowOperation;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -18,8 +18,7 @@ record MoveInReport(MoveIn.Report report, MoveIn.Options options) {
     private static final int SHOWN_KEYS = 3;
 
     ObjectNode toJson() {
-        ObjectNode root = new ObjectMapper()
-                .createObjectNode()
+        ObjectNode root = Json.object()
                 .put("dryRun", options.dryRun())
                 .put("agrees", report.agrees())
                 .put("seconds", report.seconds());

@@ -2,7 +2,6 @@ package io.throughline.cli.transfer.csv;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.JsonText;
@@ -10,6 +9,7 @@ import io.throughline.cli.transfer.Spaces;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.TableShape.Kind;
+import io.throughline.mapstore.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,8 +24,6 @@ import java.util.stream.Collectors;
 
 /** Makes a JSON document of each row of a CSV file that has one column for each field. Not thread-safe. */
 final class CsvColumns {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ColumnOptions options;
     private final CellText cells;
@@ -182,7 +180,7 @@ final class CsvColumns {
 
     private static boolean isRow(TableShape table, String text) {
         try {
-            JsonNode value = text.startsWith("{") ? JSON.readTree(text) : JSON.nullNode();
+            JsonNode value = text.startsWith("{") ? Json.MAPPER.readTree(text) : Json.MAPPER.nullNode();
             return table.columns().stream().allMatch(column -> value.has(column.field()));
         } catch (JsonProcessingException noJson) {
             return false;

@@ -1,8 +1,8 @@
 package io.throughline.cli.transfer.exporting;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.throughline.mapstore.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +23,7 @@ record ExportCheckpoint(
     }
 
     JsonNode toJson() {
-        ObjectNode root = new ObjectMapper()
-                .createObjectNode()
+        ObjectNode root = Json.object()
                 .put("map", map)
                 .put("format", format)
                 .put("bytes", bytes)

@@ -1,8 +1,6 @@
 package io.throughline.cli.transfer.importing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
@@ -11,6 +9,7 @@ import io.throughline.cli.transfer.ReadBefore;
 import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.CsvOptions;
 import io.throughline.cli.transfer.csv.Spellings;
+import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -121,7 +120,7 @@ final class ImportCheckpoint implements AutoCloseable {
     }
 
     private ObjectNode spellings() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        ObjectNode json = Json.object();
         ColumnOptions columns = file.csv().columns();
         if (columns != null) {
             Spellings spellings = columns.spellings();
@@ -172,8 +171,7 @@ final class ImportCheckpoint implements AutoCloseable {
     synchronized Position write(Supplier<Position> reached) throws IOException {
         Position position = reached.get();
         if (!readOnce) {
-            checkpoint.write(new ObjectMapper()
-                    .createObjectNode()
+            checkpoint.write(Json.object()
                     .put("map", map)
                     .put("columns", columns())
                     .put("before", before.digest(position.offset()))

@@ -2,11 +2,11 @@ package io.throughline.cli.transfer.ndjson;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +16,11 @@ public final class SchemaLine {
 
     static final String FIELD = "schema";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private SchemaLine() {}
 
     /** The id is a string, because many JSON tools round numbers above 2^53. */
     public static String write(CompactSchema schema) {
-        ObjectNode line = JSON.createObjectNode();
+        ObjectNode line = Json.object();
         ObjectNode fields = line.putObject(FIELD)
                 .put("id", Long.toString(schema.id()))
                 .put("typeName", schema.typeName())
@@ -38,7 +36,7 @@ public final class SchemaLine {
      * @throws IllegalArgumentException if that is not a schema as an export has written it
      */
     static CompactSchema read(JsonParser parser) throws IOException {
-        JsonNode json = JSON.readTree(parser);
+        JsonNode json = Json.MAPPER.readTree(parser);
         List<String> names = new ArrayList<>();
         List<String> kinds = new ArrayList<>();
         json.path("fields").properties().forEach(field -> {
