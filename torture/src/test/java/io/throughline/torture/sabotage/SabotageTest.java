@@ -64,12 +64,12 @@ final class SabotageTest {
 
     private static List<byte[]> victims() {
         return Stream.of(
-                        "table/EntriesBatches",
-                        "table/EntriesDirectWrites",
-                        "table/EntriesLayout",
-                        "table/EntriesScans",
+                        "table/entries/EntriesBatches",
+                        "table/entries/EntriesDirectWrites",
+                        "table/entries/EntriesLayout",
+                        "table/entries/EntriesScans",
                         "table/RowGuard",
-                        "table/UserStatements",
+                        "table/user/UserStatements",
                         "statement/WriterGuard",
                         "statement/CommitGuard")
                 .map(name -> bytes("io/throughline/mapstore/" + name + ".class"))
