@@ -16,6 +16,7 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.cluster.JoinCheck;
 import io.throughline.mapstore.hazelcast.correction.cluster.MergeFilter;
@@ -262,6 +263,9 @@ public final class Patches implements AutoCloseable {
     }
 
     private void requireCorrections() {
+        if (config.tables().stream().anyMatch(map -> map.wholeMapCalls() != WholeMapCalls.MEMORY)) {
+            states.require(Patch.WHOLE_MAP_CALLS);
+        }
         try {
             // Config.getProperty falls back to the system property.
             states.requireCorrections(engine.getConfig().getProperty(PatchStates.RUN_WITHOUT));

@@ -25,11 +25,13 @@ final class ChangedHazelcastMembers {
 
     enum Case {
         RENAMED_FIELD,
+        OTHER_PROXIES,
         OTHER_FRAMES,
         OTHER_LOOKUP
     }
 
     static final String PLAIN_MAPS = "plain.yaml";
+    static final String STORED_CALLS = "stored.yaml";
 
     private static final String RUN_WITHOUT = "throughline.run-without";
 
@@ -45,6 +47,7 @@ final class ChangedHazelcastMembers {
         try {
             switch (Case.valueOf(arguments[0])) {
                 case RENAMED_FIELD -> members.withRenamedField();
+                case OTHER_PROXIES -> members.withOtherProxies();
                 case OTHER_FRAMES -> members.withOtherFrames();
                 case OTHER_LOOKUP -> members.withOtherLookup();
             }
@@ -75,6 +78,20 @@ final class ChangedHazelcastMembers {
         with(Throughline.open(settings).join(alone()), member -> {
             assertThat(lacking(member)).containsExactly(accepted.split(","));
             removeOnCondition(member);
+        });
+    }
+
+    private void withOtherProxies() {
+        Path stored = settings.resolveSibling(STORED_CALLS);
+        assertThat(refusal(stored, alone()))
+                .contains("whole-map-calls: ", "remoteService", RUN_WITHOUT + "=whole-map-calls ");
+
+        // These maps ask for nothing but memory.
+        with(Throughline.open(settings).join(alone()), ChangedHazelcastMembers::removeOnCondition);
+
+        with(Throughline.open(stored).join(alone().setProperty(RUN_WITHOUT, "whole-map-calls")), member -> {
+            assertThat(member.getMap("kv").size()).as("the entries in memory").isZero();
+            assertThat(member.getMap("kv").get("kept")).isEqualTo("1");
         });
     }
 

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.internal.dynamicconfig.DynamicConfigurationAwareConfig;
+import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.mapstore.writethrough.WriteThroughStore;
 import com.hazelcast.map.impl.operation.MapFetchIndexOperation;
 import com.hazelcast.map.impl.operation.steps.engine.StepSupplier;
@@ -71,6 +72,18 @@ class OtherHazelcastTest {
     }
 
     @Test
+    void a_member_whose_size_and_clear_would_miss_the_rows_is_refused(GridDatabase database, @TempDir Path folder)
+            throws Exception {
+        run(
+                Case.OTHER_PROXIES,
+                new ChangedHazelcast(folder)
+                        .renameField(MapService.class, "remoteService")
+                        .renameField(
+                                Class.forName("com.hazelcast.map.impl.AbstractMapServiceFactory"), "remoteService"),
+                database);
+    }
+
+    @Test
     void other_frames_on_the_stack_refuse_only_the_members_that_depend_on_them(
             GridDatabase database, @TempDir Path folder) throws Exception {
         run(
@@ -131,6 +144,9 @@ class OtherHazelcastTest {
                 settings.resolveSibling(ChangedHazelcastMembers.PLAIN_MAPS),
                 "members: 1\npartitions: 11\nundeclared-maps: store\nsemantics: plain\n"
                         + database.yaml(database.hosts()));
+        Files.writeString(
+                settings.resolveSibling(ChangedHazelcastMembers.STORED_CALLS),
+                "whole-map-calls: stored\n" + Files.readString(settings));
         Run run = java(
                 Objects.requireNonNull(hazelcast.jar().getParent()),
                 classPathWith(hazelcast.jar()),

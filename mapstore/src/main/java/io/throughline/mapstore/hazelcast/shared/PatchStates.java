@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,8 @@ public final class PatchStates {
 
     /** The patches that are missing because of this build of Hazelcast, and not because of how the member was set up. */
     private final Set<Patch> unfit = EnumSet.noneOf(Patch.class);
+
+    private final Set<Patch> required = EnumSet.copyOf(Patch.of(Kind.CORRECTION));
 
     private boolean logged;
 
@@ -118,6 +121,11 @@ public final class PatchStates {
         }
     }
 
+    /** Has {@link #requireCorrections} treat a feature as a correction, because answers would be wrong without it. */
+    public synchronized void require(Patch feature) {
+        required.add(feature);
+    }
+
     /**
      * Refuses a build of Hazelcast on which corrections are missing. A tested build has them all, so its version is not asked: a
      * changed jar may give any. The user accepts each correction by name, so that a later build which loses another is refused again.
@@ -126,8 +134,9 @@ public final class PatchStates {
      */
     public synchronized void requireCorrections(@Nullable String accepted) {
         List<PatchStatus> lacking = unfit.stream()
+                .filter(required::contains)
                 .map(this::status)
-                .filter(PatchStatus::breaksPromise)
+                .filter(status -> status.state() == State.MISSING)
                 .toList();
         List<String> names = lacking.stream().map(PatchStatus::name).toList();
         if (List.of(Objects.requireNonNullElse(accepted, "").strip().split("\\s*,\\s*"))
@@ -136,7 +145,7 @@ public final class PatchStates {
         }
         StringBuilder message = new StringBuilder("this member would lack corrections on its build of Hazelcast "
                 + BuildInfoProvider.getBuildInfo().getVersion() + ", with which Throughline has not been tested.");
-        missingByReason(lacking, true)
+        byReason(lacking.stream())
                 .forEach((reason, lines) -> message.append("\nThese are missing, because " + reason + ":" + lines));
         throw new StartRefusedException(message
                 + "\nUse the open-source hazelcast-5.7.0.jar. To accept these faults instead, set the Hazelcast or system property "
@@ -208,12 +217,15 @@ public final class PatchStates {
     }
 
     private static Map<String, String> missingByReason(List<PatchStatus> statuses, boolean corrections) {
-        return statuses.stream()
-                .filter(status -> status.state() == State.MISSING && status.breaksPromise() == corrections)
-                .collect(Collectors.groupingBy(
-                        PatchStatus::reason,
-                        LinkedHashMap::new,
-                        Collectors.mapping(
-                                status -> "\n  " + status.name() + ": " + status.withoutIt(), Collectors.joining())));
+        return byReason(statuses.stream()
+                .filter(status -> status.state() == State.MISSING && status.breaksPromise() == corrections));
+    }
+
+    private static Map<String, String> byReason(Stream<PatchStatus> missing) {
+        return missing.collect(Collectors.groupingBy(
+                PatchStatus::reason,
+                LinkedHashMap::new,
+                Collectors.mapping(
+                        status -> "\n  " + status.name() + ": " + status.withoutIt(), Collectors.joining())));
     }
 }
