@@ -46,7 +46,7 @@ import org.postgresql.replication.LogSequenceNumber;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @ResourceLock(Grids.OWN)
-@Tag("slow")
+@Tag("soak")
 class ExistingServerTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

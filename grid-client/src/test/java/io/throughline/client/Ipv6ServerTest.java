@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shard whose only address in throughline.yaml is one of IPv6. The member has the JVM flags that {@code ./grid up} gives it. */
-@Tag("slow")
+@Tag("soak")
 class Ipv6ServerTest {
 
     @TempDir

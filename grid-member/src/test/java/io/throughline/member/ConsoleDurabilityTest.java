@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
 /** The page of a member in front of servers that were made by hand, and whose WAL functions raise errors as Aurora's do. */
-@Tag("slow")
+@Tag("soak")
 class ConsoleDurabilityTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -52,7 +52,6 @@ class ConsoleDurabilityTest {
     }
 
     @Test
-    @Tag("soak")
     void with_a_provider_it_says_what_is_promised_misses_no_standby_and_finds_a_key() throws IOException {
         try (MemberProcess member = member("managed", "durability: provider");
                 Browser browser = new Browser(folder, member.healthUrl().resolve("/"))) {

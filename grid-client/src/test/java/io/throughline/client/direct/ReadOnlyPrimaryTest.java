@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary with default_transaction_read_only, as a provider sets it on a full disk and an operator before a switchover. */
-@Tag("slow")
+@Tag("soak")
 class ReadOnlyPrimaryTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -11,16 +11,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Follows docs/start/tutorial.md, and compares what its commands print with what the page shows. Before the tutorial cleans up, the examples of
  * docs/guides/resilient-map.md and docs/guides/sql.md run on its grid.
  */
-@Tag("slow")
+@Tag("soak")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 class TutorialTest {
 
     private static final String CLEAN_UP = "Clean up";
@@ -30,43 +37,29 @@ class TutorialTest {
 
     TutorialTest() throws IOException {}
 
-    @BeforeEach
+    @BeforeAll
     void requirePrograms() {
         assumeTrue(terminal.has("psql") && terminal.has("jq"), "install the packages postgresql-client and jq");
     }
 
-    @AfterEach
+    @AfterAll
     void close() throws IOException {
         terminal.close();
     }
 
     @Test
-    void the_first_steps_print_what_the_tutorial_shows() throws IOException {
-        followTheTutorialUntil("Add a map");
-    }
-
-    @Test
-    @Tag("soak")
-    void all_steps_and_the_guides_print_what_they_show_and_leave_nothing_behind() throws IOException {
-        followTheTutorialUntil(CLEAN_UP);
-        followTheExampleOfTheResilientMap();
-        followTheSqlGuide();
-        terminal.run("rm -f Example.java");
-
-        follow(tutorial.section(CLEAN_UP));
-
-        assertThat(terminal.run("ls -A").lines()).containsExactly("grid", "target");
-    }
-
-    private void followTheTutorialUntil(String end) throws IOException {
-        List<String> headings = tutorial.headings();
-        assertThat(headings).contains(end);
-        for (String heading : headings.subList(0, headings.indexOf(end))) {
-            follow(tutorial.section(heading));
+    @Order(1)
+    void the_tutorials_commands_print_what_it_shows() throws IOException {
+        for (String heading : tutorial.headings()) {
+            if (!heading.equals(CLEAN_UP)) {
+                follow(tutorial.section(heading));
+            }
         }
     }
 
-    private void followTheExampleOfTheResilientMap() throws IOException {
+    @Test
+    @Order(2)
+    void the_example_of_the_resilient_map_prints_what_its_page_shows() throws IOException {
         Page page = new Page(Path.of("../docs/guides/resilient-map.md"));
         // Another test's grid may have the usual port.
         String member = terminal.run("./grid status --json | jq -j '.members[0].address'");
@@ -79,7 +72,9 @@ class TutorialTest {
         assertThat(page.unread()).isEmpty();
     }
 
-    private void followTheSqlGuide() throws IOException {
+    @Test
+    @Order(3)
+    void the_statements_of_the_sql_guide_do_what_it_says() throws IOException {
         Page page = new Page(Path.of("../docs/guides/sql.md"));
         // "hello" is in partition 270 and "session/1" in partition 68. Both are on shard-1.
         terminal.run("""
@@ -117,6 +112,16 @@ class TutorialTest {
         psql.run("DELETE FROM kv.entries WHERE key = 'hello';" + changing.get(1).replace("PARTITION", "0"));
         assertThat(terminal.run("! ./grid audit --map kv")).contains("hello", "partition");
         assertThat(page.unread()).isEmpty();
+    }
+
+    @Test
+    @Order(4)
+    void the_tutorial_leaves_nothing_behind() throws IOException {
+        terminal.run("rm -f Example.java");
+
+        follow(tutorial.section(CLEAN_UP));
+
+        assertThat(terminal.run("ls -A").lines()).containsExactly("grid", "target");
     }
 
     /** Saves each program, runs each shell block, and compares a text block with the output of the shell block before it. */
