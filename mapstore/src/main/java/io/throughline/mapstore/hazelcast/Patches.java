@@ -16,7 +16,6 @@ import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
-import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.cluster.JoinCheck;
 import io.throughline.mapstore.hazelcast.correction.cluster.MergeFilter;
@@ -159,6 +158,11 @@ public final class Patches implements AutoCloseable {
         return states.install(() -> installer.putInto(hooks()), patch);
     }
 
+    /** Refuses a build of Hazelcast that this feature's patch does not fit, as if the patch were a correction. */
+    public void require(Patch feature) {
+        states.require(feature);
+    }
+
     /** Only installers call this, so that a hook which does not link makes a patch missing and does not stop the member. */
     private Hooks hooks() {
         if (hooks == null) {
@@ -263,9 +267,6 @@ public final class Patches implements AutoCloseable {
     }
 
     private void requireCorrections() {
-        if (config.tables().stream().anyMatch(map -> map.wholeMapCalls() != WholeMapCalls.MEMORY)) {
-            states.require(Patch.WHOLE_MAP_CALLS);
-        }
         try {
             // Config.getProperty falls back to the system property.
             states.requireCorrections(engine.getConfig().getProperty(PatchStates.RUN_WITHOUT));

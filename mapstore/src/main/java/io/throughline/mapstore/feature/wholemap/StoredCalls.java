@@ -110,6 +110,9 @@ public final class StoredCalls implements Feature {
 
     @Override
     public void install() {
+        if (config.tables().stream().anyMatch(map -> map.wholeMapCalls() != WholeMapCalls.MEMORY)) {
+            patches.require(Patch.WHOLE_MAP_CALLS);
+        }
         patches.installBeforeJoin(Patch.WHOLE_MAP_CALLS, hooks -> {
             hooks.context().wrapQueriesOfTransactions(hazelcasts -> new StoredQueryEngine(this, hazelcasts));
             PartitionCalls partitions = new PartitionCalls(engine, this::isWritable);
