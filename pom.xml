@@ -95,6 +95,8 @@
     <!-- Tests that a script runs cannot have a tag. They belong to the slow tier. -->
     <tests.scripts.skip>true</tests.scripts.skip>
     <skipTests>false</skipTests>
+    <!-- Only the libraries of docs/start/install.md are installed and deployed. They set this to false. -->
+    <module.internal>true</module.internal>
   </properties>
 
   <dependencyManagement>
@@ -158,7 +160,8 @@
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version><configuration><skip>${module.internal}</skip></configuration></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version><configuration><skip>${module.internal}</skip></configuration></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
@@ -167,6 +170,15 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Some of the libraries name this file as their parent. -->
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions><execution><id>parent</id><inherited>false</inherited><goals><goal>install</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-deploy-plugin</artifactId>
+        <executions><execution><id>parent</id><inherited>false</inherited><goals><goal>deploy</goal></goals><configuration><skip>false</skip></configuration></execution></executions>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
@@ -259,6 +271,101 @@
   </build>
 
   <profiles>
+    <!-- Applications get a bundle in place of such a module's own jar: target/bundle, with src/bundle/pom.xml. The module's
+         property bundle.contents says what is in it. This build goes on with the module's own jar, because the other modules
+         are compiled against that (docs/internals/architecture.md#bundles). -->
+    <profile>
+      <id>bundle</id>
+      <activation><file><exists>src/bundle/pom.xml</exists></file></activation>
+      <properties>
+        <bundle.jar>${project.build.directory}/bundle/${project.build.finalName}.jar</bundle.jar>
+        <bundle.pom>${project.build.directory}/bundle/pom.xml</bundle.pom>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bundle</id>
+                <phase>pre-integration-test</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <resources><resource><directory>src/bundle</directory><filtering>true</filtering></resource></resources>
+                  <outputDirectory>${project.build.directory}/bundle</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-shade-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bundle</id>
+                <!-- ./grid stops at the phase package, and needs no bundle. -->
+                <phase>pre-integration-test</phase>
+                <goals><goal>shade</goal></goals>
+                <configuration>
+                  <outputFile>${bundle.jar}</outputFile>
+                  <createDependencyReducedPom>false</createDependencyReducedPom>
+                  <artifactSet><includes>${bundle.contents}</includes></artifactSet>
+                  <transformers><transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/></transformers>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The usual installation brings the jars with classifiers. This one then replaces the main jar and its POM. -->
+          <plugin>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bundle</id>
+                <phase>install</phase>
+                <goals><goal>install-file</goal></goals>
+                <configuration><file>${bundle.jar}</file><pomFile>${bundle.pom}</pomFile></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- A remote repository lets nothing be replaced, so it gets no usual deployment. deploy-file wants its name and URL apart. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <!-- The newest that runs on Maven 3.8. -->
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <id>repository</id>
+                <phase>install</phase>
+                <goals><goal>regex-properties</goal></goals>
+                <configuration>
+                  <regexPropertySettings>
+                    <setting><name>bundle.repository</name><value>repository ${altDeploymentRepository}</value><regex>^repository |::.*</regex><replacement/></setting>
+                    <setting><name>bundle.url</name><value>repository ${altDeploymentRepository}</value><regex>^.*?::(default::)?</regex><replacement/><failIfNoMatch>false</failIfNoMatch></setting>
+                  </regexPropertySettings>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <executions>
+              <execution><id>default-deploy</id><phase>none</phase></execution>
+              <execution>
+                <id>bundle</id>
+                <phase>deploy</phase>
+                <goals><goal>deploy-file</goal></goals>
+                <configuration>
+                  <file>${bundle.jar}</file>
+                  <pomFile>${bundle.pom}</pomFile>
+                  <repositoryId>${bundle.repository}</repositoryId>
+                  <url>${bundle.url}</url>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Jars of sources and Javadoc beside each library's own. -->
     <profile>
       <id>libraries</id>

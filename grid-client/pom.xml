@@ -10,6 +10,11 @@
   <name>Throughline client</name>
   <description>The resilient map together with mapstore, for applications that may also embed a member. It has no classes, only the tests of both on a grid.</description>
 
+  <properties>
+    <module.internal>false</module.internal>
+    <bundle.contents>io.throughline:resilient-map</bundle.contents>
+  </properties>
+
   <dependencies>
     <!-- Builds that were written for 0.3.0 or earlier reach the class Throughline through this. -->
     <dependency>

@@ -10,6 +10,10 @@
   <name>Throughline TLS</name>
   <description>Lets Hazelcast's Java client speak TLS to a secure grid.</description>
 
+  <properties>
+    <module.internal>false</module.internal>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>provided</scope></dependency>
     <!-- Only the commands make certificates. Applications do not inherit these large jars. -->

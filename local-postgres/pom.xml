@@ -11,6 +11,7 @@
   <description>Real PostgreSQL shards with synchronous standbys on this machine, from Maven artifacts.</description>
 
   <properties>
+    <module.internal>false</module.internal>
     <!-- These tests mostly wait, and have what they need in their own JVM. -->
     <tests.forks>3</tests.forks>
   </properties>

@@ -11,6 +11,8 @@
   <description>The library: writes a Hazelcast map through to sharded PostgreSQL. Drop its jar into a Hazelcast 5.7 member.</description>
 
   <properties>
+    <module.internal>false</module.internal>
+    <bundle.contents>io.throughline:grid-core</bundle.contents>
     <!-- These tests mostly wait, and have what they need in their own JVM. -->
     <tests.forks>4</tests.forks>
     <opentelemetry.version>1.62.0</opentelemetry.version>
@@ -129,6 +131,14 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-deploy-plugin</artifactId>
+        <configuration>
+          <files>${project.build.directory}/${project.build.finalName}-all.jar</files>
+          <classifiers>all</classifiers>
+          <types>jar</types>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -10,6 +10,11 @@
   <name>Throughline resilient map</name>
   <description>The resilient map for Java: a short wait for the cache, then the shard itself. It has nothing that only members need.</description>
 
+  <properties>
+    <module.internal>false</module.internal>
+    <bundle.contents>io.throughline:grid-core</bundle.contents>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-core</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>provided</scope></dependency>

@@ -12,6 +12,7 @@
   <description>The grid in an application of Spring Boot 3.5 or 4: as a client or a member, with health, metrics and caches.</description>
 
   <properties>
+    <module.internal>false</module.internal>
     <boot-3.version>3.5.16</boot-3.version>
     <boot-4.version>4.2.0</boot-4.version>
     <reactor.version>3.9.0</reactor.version>
