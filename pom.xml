@@ -97,6 +97,7 @@
     <skipTests>false</skipTests>
     <!-- Only the libraries of docs/start/install.md are installed and deployed. They set this to false. -->
     <module.internal>true</module.internal>
+    <bundle.javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</bundle.javadoc>
   </properties>
 
   <dependencyManagement>
@@ -146,7 +147,7 @@
 
   <!-- What every module has. -->
   <dependencies>
-    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
@@ -164,7 +165,49 @@
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version><configuration><skip>${module.internal}</skip></configuration></plugin>
         <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
+        <!-- What the bundles and the -all jar have in common. -->
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+          <configuration>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <!-- Text that begins with a pattern is rewritten too. The last dot spares the bare names of packages, as in AllowedName. -->
+            <relocations>
+              <relocation><pattern>com.zaxxer.hikari.</pattern><shadedPattern>io.throughline.shaded.hikari.</shadedPattern></relocation>
+              <relocation><pattern>com.github.benmanes.caffeine.</pattern><shadedPattern>io.throughline.shaded.caffeine.</shadedPattern></relocation>
+              <relocation><pattern>org.postgresql.</pattern><shadedPattern>io.throughline.shaded.postgresql.</shadedPattern></relocation>
+              <relocation><pattern>org.flywaydb.</pattern><shadedPattern>io.throughline.shaded.flywaydb.</shadedPattern></relocation>
+              <relocation><pattern>com.fasterxml.jackson.</pattern><shadedPattern>io.throughline.shaded.jackson2.</shadedPattern></relocation>
+              <relocation><pattern>tools.jackson.</pattern><shadedPattern>io.throughline.shaded.jackson3.</shadedPattern></relocation>
+              <relocation><pattern>org.yaml.snakeyaml.</pattern><shadedPattern>io.throughline.shaded.snakeyaml.</shadedPattern></relocation>
+              <relocation><pattern>io.github.resilience4j.</pattern><shadedPattern>io.throughline.shaded.resilience4j.</shadedPattern></relocation>
+              <relocation><pattern>java.sql.DriverManager</pattern><shadedPattern>io.throughline.mapstore.bundle.PrivateDriverManager</shadedPattern></relocation>
+              <!-- Every HikariConfig would read the application's file, which this system property names. -->
+              <relocation><pattern>hikaricp.configurationFile</pattern><shadedPattern>io.throughline.shaded.hikari.configurationFile</shadedPattern></relocation>
+            </relocations>
+            <transformers><transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/></transformers>
+            <filters>
+              <filter>
+                <artifact>*:*</artifact>
+                <excludes>
+                  <exclude>module-info.class</exclude>
+                  <exclude>META-INF/versions/**</exclude>
+                  <exclude>META-INF/*.SF</exclude>
+                  <exclude>META-INF/*.RSA</exclude>
+                  <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/services/java.sql.Driver</exclude>
+                  <!-- These would overwrite each other. META-INF/third-party has them, in a folder for each library. -->
+                  <exclude>*LICENSE*</exclude>
+                  <exclude>META-INF/*LICENSE*</exclude>
+                  <exclude>META-INF/NOTICE*</exclude>
+                  <exclude>META-INF/README*</exclude>
+                  <exclude>META-INF/licenses/**</exclude>
+                  <exclude>COPYRIGHT*</exclude>
+                </excludes>
+              </filter>
+            </filters>
+          </configuration>
+        </plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
       </plugins>
@@ -215,6 +258,7 @@
                     <include>peer/*.jar</include>
                     <include>peers/*/*.jar</include>
                     <include>*-all.jar</include>
+                    <include>bundle/*.jar</include>
                   </includes>
                 </fileset>
               </filesets>
@@ -297,6 +341,25 @@
               </execution>
             </executions>
           </plugin>
+          <!-- This takes the notices of the shared libraries too, because the -all jar contains those. -->
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licenses</id>
+                <phase>prepare-package</phase>
+                <goals><goal>unpack-dependencies</goal></goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <excludeGroupIds>io.throughline</excludeGroupIds>
+                  <includes>**/*LICENSE*,**/NOTICE*,COPYRIGHT*</includes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <overWriteReleases>true</overWriteReleases>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF/third-party</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-shade-plugin</artifactId>
             <executions>
@@ -307,17 +370,18 @@
                 <goals><goal>shade</goal></goals>
                 <configuration>
                   <outputFile>${bundle.jar}</outputFile>
-                  <createDependencyReducedPom>false</createDependencyReducedPom>
                   <artifactSet><includes>${bundle.contents}</includes></artifactSet>
-                  <transformers><transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/></transformers>
+                  <relocations combine.children="append">
+                    <relocation><pattern>org.slf4j.LoggerFactory</pattern><shadedPattern>io.throughline.mapstore.bundle.OriginalLoggers</shadedPattern></relocation>
+                  </relocations>
                 </configuration>
               </execution>
             </executions>
           </plugin>
-          <!-- The usual installation brings the jars with classifiers. This one then replaces the main jar and its POM. -->
           <plugin>
             <artifactId>maven-install-plugin</artifactId>
             <executions>
+              <execution><id>default-install</id><phase>none</phase></execution>
               <execution>
                 <id>bundle</id>
                 <phase>install</phase>
@@ -326,7 +390,7 @@
               </execution>
             </executions>
           </plugin>
-          <!-- A remote repository lets nothing be replaced, so it gets no usual deployment. deploy-file wants its name and URL apart. -->
+          <!-- mvn deploy is given a repository as NAME::URL, but deploy-file wants the two apart. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
@@ -369,6 +433,12 @@
     <!-- Jars of sources and Javadoc beside each library's own. -->
     <profile>
       <id>libraries</id>
+      <!-- The goals shade, install-file and deploy-file read these for a bundle. -->
+      <properties>
+        <createSourcesJar>true</createSourcesJar>
+        <sources>${project.build.directory}/${project.artifactId}-${project.version}-shaded-sources.jar</sources>
+        <javadoc>${bundle.javadoc}</javadoc>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -380,7 +450,12 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <!-- Its checks want a sentence for each parameter. -->
-            <configuration><doclint>none</doclint><quiet>true</quiet></configuration>
+            <configuration>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <includeDependencySources>true</includeDependencySources>
+              <dependencySourceIncludes><include>io.throughline:grid-core</include></dependencySourceIncludes>
+            </configuration>
             <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
           </plugin>
         </plugins>

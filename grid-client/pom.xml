@@ -12,30 +12,30 @@
 
   <properties>
     <module.internal>false</module.internal>
-    <bundle.contents>io.throughline:resilient-map</bundle.contents>
+    <bundle.contents>io.throughline:resilient-map,io.github.resilience4j</bundle.contents>
+    <bundle.javadoc>../resilient-map/target/resilient-map-${project.version}-javadoc.jar</bundle.javadoc>
   </properties>
 
   <dependencies>
     <!-- Builds that were written for 0.3.0 or earlier reach the class Throughline through this. -->
-    <dependency>
-      <groupId>io.throughline</groupId>
-      <artifactId>mapstore</artifactId>
-      <!-- Clients make no tables. -->
-      <exclusions>
-        <exclusion><groupId>org.flywaydb</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
+    <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>provided</scope></dependency>
-    <!-- Maven prefers the nearest version. If these came only through resilient-map, an existing build could get other versions. -->
-    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
-    <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-circuitbreaker</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- The jar of resilient-map brings the notices. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions><execution><id>licenses</id><configuration><skip>true</skip></configuration></execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <!-- grid-member's fixture of a whole grid, which isn't made where tests are left out (./grid). -->

@@ -18,9 +18,6 @@
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-admin</artifactId></dependency>
-    <!-- Of its own, as grid-client leaves it out of mapstore: an application may use both. -->
-    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
-    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -12,7 +12,7 @@
 
   <properties>
     <module.internal>false</module.internal>
-    <bundle.contents>io.throughline:grid-core</bundle.contents>
+    <bundle.contents>io.throughline:grid-core,org.postgresql,com.zaxxer,com.github.ben-manes.caffeine,com.fasterxml.jackson.core,com.fasterxml.jackson.dataformat,org.yaml,org.flywaydb</bundle.contents>
     <!-- These tests mostly wait, and have what they need in their own JVM. -->
     <tests.forks>4</tests.forks>
     <opentelemetry.version>1.62.0</opentelemetry.version>
@@ -33,8 +33,6 @@
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- Maven prefers the nearest version. If this came only through grid-core, an existing build could get another SnakeYAML. -->
-    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>${opentelemetry.version}</version></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-testing</artifactId><version>${opentelemetry.version}</version><scope>test</scope></dependency>
@@ -99,35 +97,25 @@
             <configuration>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>all</shadedClassifierName>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <relocations>
-                <relocation><pattern>com.zaxxer.hikari</pattern><shadedPattern>io.throughline.shaded.hikari</shadedPattern></relocation>
-                <relocation><pattern>com.github.benmanes.caffeine</pattern><shadedPattern>io.throughline.shaded.caffeine</shadedPattern></relocation>
-                <relocation><pattern>org.postgresql</pattern><shadedPattern>io.throughline.shaded.postgresql</shadedPattern></relocation>
-                <relocation><pattern>org.flywaydb</pattern><shadedPattern>io.throughline.shaded.flywaydb</shadedPattern></relocation>
-                <relocation><pattern>com.fasterxml.jackson</pattern><shadedPattern>io.throughline.shaded.jackson2</shadedPattern></relocation>
-                <relocation><pattern>tools.jackson</pattern><shadedPattern>io.throughline.shaded.jackson3</shadedPattern></relocation>
-                <relocation><pattern>org.yaml.snakeyaml</pattern><shadedPattern>io.throughline.shaded.snakeyaml</shadedPattern></relocation>
-                <relocation><pattern>io.micrometer</pattern><shadedPattern>io.throughline.shaded.micrometer</shadedPattern></relocation>
-                <relocation><pattern>org.HdrHistogram</pattern><shadedPattern>io.throughline.shaded.hdrhistogram</shadedPattern></relocation>
-                <relocation><pattern>org.LatencyUtils</pattern><shadedPattern>io.throughline.shaded.latencyutils</shadedPattern></relocation>
+              <relocations combine.children="append">
+                <relocation><pattern>io.micrometer.</pattern><shadedPattern>io.throughline.shaded.micrometer.</shadedPattern></relocation>
+                <relocation><pattern>org.HdrHistogram.</pattern><shadedPattern>io.throughline.shaded.hdrhistogram.</shadedPattern></relocation>
               </relocations>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-              </transformers>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                  </excludes>
-                </filter>
-              </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>all</id>
+            <phase>install</phase>
+            <goals><goal>install-file</goal></goals>
+            <configuration>
+              <file>${project.build.directory}/${project.build.finalName}-all.jar</file>
+              <pomFile>${bundle.pom}</pomFile>
+              <classifier>all</classifier>
             </configuration>
           </execution>
         </executions>

@@ -65,6 +65,8 @@
   <dependencies>
     <!-- Its target/lib is what is packed. -->
     <dependency><groupId>io.throughline</groupId><artifactId>commands</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope></dependency>
+    <!-- This makes Maven build all libraries before the tests that use them. -->
+    <dependency><groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

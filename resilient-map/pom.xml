@@ -12,7 +12,7 @@
 
   <properties>
     <module.internal>false</module.internal>
-    <bundle.contents>io.throughline:grid-core</bundle.contents>
+    <bundle.contents>io.throughline:grid-core,org.postgresql,com.zaxxer,com.github.ben-manes.caffeine,com.fasterxml.jackson.core,com.fasterxml.jackson.dataformat,org.yaml,io.github.resilience4j</bundle.contents>
   </properties>
 
   <dependencies>

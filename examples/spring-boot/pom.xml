@@ -23,8 +23,6 @@
 
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId></dependency>
-    <!-- For a member whose throughline.yaml has a migration section. -->
-    <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring-boot.version}</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${spring-boot.version}</version></dependency>
   </dependencies>

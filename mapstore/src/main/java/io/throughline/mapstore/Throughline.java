@@ -6,13 +6,13 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.throughline.mapstore.admin.ShardQueries;
+import io.throughline.mapstore.bundle.SharedLibraries;
 import io.throughline.mapstore.cluster.FallbackLog;
 import io.throughline.mapstore.cluster.JoinRefusal;
 import io.throughline.mapstore.cluster.NamedMembers;
 import io.throughline.mapstore.cluster.OtherGrids;
 import io.throughline.mapstore.cluster.Termination;
 import io.throughline.mapstore.config.GridConfig;
-import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
@@ -135,29 +135,15 @@ public final class Throughline implements AutoCloseable {
      * @throws StartRefusedException if the shards can't be reached, or don't agree with the file
      */
     public static Throughline open(Path throughlineYaml, MeterRegistry meters) {
+        SharedLibraries.check();
         HazelcastBuild.check();
         GridConfig config = new GridConfigReader().read(throughlineYaml);
         if (config.migration() != null) {
-            migrateAtStart(config);
+            SchemaMigration.migrate(config);
         }
         CheckedGrid grid = SchemaCheck.verify(config);
         return new Throughline(
                 TableWatch.open(config.withShards(grid.placement().shardsFor(config))), grid, meters);
-    }
-
-    /** The Spring Boot starter comes without Flyway, and init has already made a drop-in grid's tables. */
-    private static void migrateAtStart(GridConfig config) {
-        boolean flyway = Throughline.class
-                        .getClassLoader()
-                        .getResource("org/flywaydb/database/postgresql/PostgreSQLDatabaseType.class")
-                != null;
-        if (flyway || config.tables().stream().noneMatch(GridMapConfig::isPlain)) {
-            SchemaMigration.migrate(config);
-        } else {
-            log.info(
-                    "This member only checks the tables, because flyway-database-postgresql is not on its class path. Run 'grid-member"
-                            + " migrate' when you upgrade Throughline or declare a map.");
-        }
     }
 
     /**

@@ -9,6 +9,7 @@ import io.throughline.client.direct.DirectMap;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.bundle.SharedLibraries;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.hazelcast.access.ClientLogin;
 import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
@@ -53,6 +54,7 @@ public final class ResilientGrid implements AutoCloseable {
      * @throws StartRefusedException if no shard answers within {@code connections.start-timeout}, or none of this grid does
      */
     public static ResilientGrid open(HazelcastInstance hazelcast, Path throughlineYaml, MeterRegistry meters) {
+        SharedLibraries.check();
         if (!HazelcastRuntime.byteOrderOf(hazelcast).equals(ByteOrder.BIG_ENDIAN)) {
             throw new GridConfigException(
                     "the Hazelcast instance serializes in little-endian order, so its keys would"

@@ -21,6 +21,7 @@ public record AllowedName(String name) {
             "com.mchange",
             "com.sun",
             "com.zaxxer",
+            "io.throughline.shaded",
             "java.lang.invoke",
             "java.lang.reflect",
             "java.rmi",

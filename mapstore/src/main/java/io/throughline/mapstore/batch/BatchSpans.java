@@ -22,23 +22,10 @@ final class BatchSpans {
 
     private static final Logger log = LoggerFactory.getLogger(BatchSpans.class);
 
-    private static final boolean AVAILABLE = isAvailable();
-
     private final String shard;
 
     BatchSpans(String shard) {
         this.shard = shard;
-    }
-
-    /** An application may have an OpenTelemetry of its own before 1.57, where asking for the global one would set it for good. */
-    private static boolean isAvailable() {
-        try {
-            GlobalOpenTelemetry.isSet();
-            return true;
-        } catch (LinkageError older) {
-            log.info("writes are not traced: that takes opentelemetry-api 1.57 or newer");
-            return false;
-        }
     }
 
     /**
@@ -47,7 +34,7 @@ final class BatchSpans {
      * @param nanos how long the commit took, which has just ended
      */
     void committed(List<PendingWrite> rows, long nanos) {
-        if (!AVAILABLE || !GlobalOpenTelemetry.isSet()) {
+        if (!GlobalOpenTelemetry.isSet()) {
             return;
         }
         try {

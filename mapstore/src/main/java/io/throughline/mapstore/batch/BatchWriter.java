@@ -58,7 +58,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     private final SkipGuard skipGuard;
     private final Duration maxClockSkew;
     private final SideLanes<PendingWrite> side;
-    private final BatchSpans spans;
+    private final @Nullable BatchSpans spans;
     private final ActiveConnection active = new ActiveConnection();
 
     /** Null on the main lane. */
@@ -84,7 +84,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         this.quickGuard = new QuickGuard(guard);
         this.maxClockSkew = maxClockSkew;
         this.side = side;
-        this.spans = new BatchSpans(pool.shard());
+        this.spans = Tracing.AVAILABLE ? new BatchSpans(pool.shard()) : null;
     }
 
     /**
@@ -316,7 +316,9 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             throws NotAllowedException {
         if (reply.applied()) {
             metrics.committed(rows.size(), nanos);
-            spans.committed(rows, nanos);
+            if (spans != null) {
+                spans.committed(rows, nanos);
+            }
             acknowledge(rows, reply);
             return SendResult.ENDED;
         }

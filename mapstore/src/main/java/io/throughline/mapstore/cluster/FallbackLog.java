@@ -29,7 +29,7 @@ public final class FallbackLog {
     /** Must be called before anything uses SLF4J, which chooses its provider only once. */
     public static void installIfNeeded() {
         try {
-            ClassLoader loader = LoggerFactory.class.getClassLoader();
+            ClassLoader loader = ILoggerFactory.class.getClassLoader();
             if (System.getProperty(PROVIDER) != null
                     || ServiceLoader.load(SLF4JServiceProvider.class, loader).stream()
                             .findAny()

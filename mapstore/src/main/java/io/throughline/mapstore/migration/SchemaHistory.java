@@ -124,11 +124,11 @@ final class SchemaHistory {
     }
 
     private static FluentConfiguration flyway(DataSource source, String schema, String folder) {
-        return Flyway.configure(SchemaHistory.class.getClassLoader())
+        return Flyway.configure(ScriptsLoader.INSTANCE)
                 .dataSource(source)
                 .connectRetries(3)
                 .connectRetriesInterval(1)
-                .locations("classpath:io/throughline/sql/" + folder)
+                .locations("classpath:" + ScriptsLoader.FOLDER + folder)
                 .failOnMissingLocations(true)
                 .defaultSchema(schema)
                 .table(GridTables.HISTORY)

@@ -3,6 +3,7 @@ package io.throughline.mapstore.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import db.callback.ApplicationCallback;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -51,6 +52,13 @@ class SchemaMigrationTest {
         SchemaMigration.migrate(database.config());
 
         assertThat(everything(database)).isEqualTo(before);
+    }
+
+    @Test
+    void the_flyway_callbacks_of_the_application_do_not_run(GridDatabase database) {
+        SchemaMigration.migrate(database.config());
+
+        assertThat(ApplicationCallback.EVENTS).isEmpty();
     }
 
     private static List<String> everything(GridDatabase database) {
