@@ -3,11 +3,14 @@ package io.throughline.libraries;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.hibernate.serialization.CacheEntryImpl;
+import com.hazelcast.spring.cache.HazelcastCacheManager;
 import com.hazelcast.web.WebFilter;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.grid.hazelcast.Bucket4jHazelcast;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.internal.PortClaims;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -15,11 +18,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import net.javacrumbs.shedlock.provider.hazelcast4.HazelcastLockProvider;
+import org.hibernate.cache.spi.entry.CacheEntry;
 import org.jspecify.annotations.Nullable;
+import org.mybatis.caches.hazelcast.AbstractHazelcastCache;
 import org.springframework.session.MapSession;
 import org.springframework.session.hazelcast.HazelcastIndexedSessionRepository;
 
-/** A client of grid-member.jar. The member has only the jars and the packages that docs/guides/libraries.md asks for. */
+/** A client of grid-member.jar. At first, the member has only the jars and the packages that docs/guides/libraries.md asks for. */
 final class ClientOfProcess implements Deployment {
 
     private static final List<Class<?>> ONE_CLASS_OF_EACH_JAR = List.of(
@@ -28,6 +35,15 @@ final class ClientOfProcess implements Deployment {
             Bucket.class,
             Bucket4jHazelcast.class,
             WebFilter.class);
+
+    /** The members of a stock cluster often have these too. */
+    private static final List<Class<?>> ONE_CLASS_OF_EACH_FURTHER_JAR = List.of(
+            CacheEntryImpl.class,
+            CacheEntry.class,
+            HazelcastCacheManager.class,
+            HazelcastLockProvider.class,
+            AbstractHazelcastCache.class,
+            HazelcastClusterManager.class);
 
     private final Site site;
     private final int port = PortClaims.untilExit(1).get(0);
@@ -44,12 +60,29 @@ final class ClientOfProcess implements Deployment {
                 site.folder().resolve("hazelcast.yaml"),
                 "  import: ['" + MAP_SETTINGS + "']\n",
                 StandardOpenOption.APPEND);
-        Path memberJars = Files.createDirectory(site.folder().resolve("member-jars"));
-        for (Class<?> type : ONE_CLASS_OF_EACH_JAR) {
-            Path jar = Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-            Files.copy(jar, memberJars.resolve(jar.getFileName()));
+        Files.createDirectory(site.folder().resolve("member-jars"));
+        addJarsOf(ONE_CLASS_OF_EACH_JAR);
+    }
+
+    /** They apply from the next start. */
+    void addFurtherJars() throws IOException, URISyntaxException {
+        addJarsOf(ONE_CLASS_OF_EACH_FURTHER_JAR);
+    }
+
+    private void addJarsOf(List<Class<?>> types) throws IOException, URISyntaxException {
+        for (Class<?> type : types) {
+            addJar(Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI()));
         }
+    }
+
+    /** Returns the jar's place in member-jars. */
+    Path addJar(Path jar) throws IOException {
+        return Files.copy(jar, site.folder().resolve("member-jars").resolve(jar.getFileName()));
+    }
+
+    HazelcastInstance client() {
+        return Objects.requireNonNull(client);
     }
 
     @Override

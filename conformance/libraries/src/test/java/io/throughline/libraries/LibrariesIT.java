@@ -1,9 +1,16 @@
 package io.throughline.libraries;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.hibernate.serialization.CacheEntryImpl;
+import com.hazelcast.map.IMap;
+import com.hazelcast.query.Predicates;
 import io.throughline.libraries.Application.LibraryFactory;
 import io.throughline.localpostgres.handmade.HandMadeServer;
+import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +44,7 @@ class LibrariesIT {
     private final List<Application> applications = new ArrayList<>();
     private final List<Use> uses = new ArrayList<>();
     private HandMadeServer server;
+    private ClientOfProcess ofProcess;
 
     record Use(String name, LibraryFactory factory, Application application, boolean stored) {
 
@@ -59,7 +67,8 @@ class LibrariesIT {
         Site embedded = Site.create("embedded", folder, server);
         add(embedded, EmbeddedMembers.ofGrid(embedded), true);
         Site client = Site.create("client", folder, server);
-        add(client, new ClientOfProcess(client), true);
+        ofProcess = new ClientOfProcess(client);
+        add(client, ofProcess, true);
     }
 
     private void add(Site site, Deployment deployment, boolean stored) {
@@ -109,8 +118,9 @@ class LibrariesIT {
 
     @Test
     @Order(4)
-    void the_clusters_and_the_database_restart() {
+    void the_clusters_and_the_database_restart() throws Exception {
         stopApplications();
+        ofProcess.addFurtherJars();
         server.stop();
         server.startAgain();
         startApplications();
@@ -123,6 +133,26 @@ class LibrariesIT {
         assertThatCode(() -> use.library().afterRestart(use.stored()))
                 .as("%s", use)
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    @Order(6)
+    void a_member_reads_the_objects_of_an_add_on_in_member_jars() {
+        IMap<String, Object> map = ofProcess.client().getMap("hibernate-entries");
+        map.set("entry", new CacheEntryImpl(new Serializable[] {"state"}, "Order", 1));
+        map.set("other", new CacheEntryImpl(new Serializable[] {"state"}, "Customer", 1));
+
+        assertThat(map.keySet(Predicates.equal("subclass", "Order"))).containsExactly("entry");
+    }
+
+    @Test
+    @Order(7)
+    void a_member_refuses_the_sql_engine_in_member_jars() throws IOException {
+        stopApplications();
+        Path jar = ofProcess.addJar(Path.of("target", "add-ons", "hazelcast-sql.jar"));
+
+        assertThatThrownBy(ofProcess::start)
+                .hasMessageContainingAll(jar.getFileName().toString(), "embed the members");
     }
 
     @AfterAll

@@ -1,6 +1,7 @@
 package io.throughline.member.config;
 
 import com.hazelcast.config.SerializationConfig;
+import com.hazelcast.core.Hazelcast;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
@@ -38,9 +39,9 @@ public final class MemberJars {
 
     /**
      * Returns a class loader for the jars in the folder, in the order of their names, and logs each one. The result is empty if the
-     * folder is absent or has no jars.
+     * folder is absent or has no jars. The serializers of Hazelcast's add-ons are added to the settings.
      *
-     * @throws MemberStartException if the folder or a jar is unreadable, damaged, or writable by every user
+     * @throws MemberStartException if the folder or a jar is unreadable, damaged, or writable by every user, or if a jar cannot work
      */
     public static Optional<ClassLoader> load(Path folder, SerializationConfig settings) {
         if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
@@ -53,20 +54,33 @@ public final class MemberJars {
             // Whoever can write to the parent can put another folder in this one's place.
             checkWriters(Objects.requireNonNull(folder.toAbsolutePath().getParent()));
             checkWriters(folder);
-            List<URL> jars = new ArrayList<>();
+            List<Path> jars = new ArrayList<>();
             for (Path file : visibleFiles(folder)) {
                 if (file.toString().toLowerCase(Locale.ROOT).endsWith(".jar")) {
                     checkJar(file);
                     log.info("Loading classes from {} (SHA-256 {})", file, sha256(file));
-                    jars.add(file.toUri().toURL());
+                    jars.add(file);
                 } else {
                     log.warn("{} is ignored, because only files named *.jar directly in {} are loaded", file, folder);
                 }
             }
-            return jars.isEmpty() ? Optional.empty() : Optional.of(new MemberJarsLoader(jars, settings));
+            return jars.isEmpty() ? Optional.empty() : Optional.of(loaderOf(jars, settings));
         } catch (IOException e) {
             throw refusal(folder + " can't be read (" + e + "). Let the member's user read the folder and its jars");
         }
+    }
+
+    private static ClassLoader loaderOf(List<Path> jars, SerializationConfig settings) throws IOException {
+        List<URL> urls = new ArrayList<>();
+        for (Path jar : jars) {
+            urls.add(jar.toUri().toURL());
+        }
+        MemberJarsLoader loader = new MemberJarsLoader(urls);
+        JarHooks hooks = new JarHooks(settings, loader);
+        for (Path jar : jars) {
+            hooks.prepare(jar);
+        }
+        return loader;
     }
 
     /** Version control, editors and Kubernetes keep files of their own under names that begin with a dot. */
@@ -91,9 +105,29 @@ public final class MemberJars {
             if (jar.stream().noneMatch(entry -> entry.getName().endsWith(".class"))) {
                 log.warn("{} contains no classes", file);
             }
+            refuseModuleOfHazelcast(file, jar);
             warnOfHiddenClasses(file, jar);
         } catch (ZipException e) {
             throw refusal(file + " is not a jar, or is damaged (" + e.getMessage() + "). Copy it again, or remove it");
+        }
+    }
+
+    /** The member would ignore all of such a jar. That does no harm if it is a copy of Hazelcast, which came with other dependencies. */
+    private static void refuseModuleOfHazelcast(Path file, JarFile jar) {
+        List<String> classes = jar.stream()
+                .map(JarEntry::getName)
+                .filter(name ->
+                        name.endsWith(".class") && !name.startsWith("META-INF/") && !name.equals("module-info.class"))
+                .map(name -> name.replace('/', '.'))
+                .toList();
+        if (!classes.isEmpty()
+                && !classes.contains(Hazelcast.class.getName() + ".class")
+                && classes.stream()
+                        .allMatch(name -> name.startsWith("com.hazelcast.") && MemberJarsLoader.hides(name))) {
+            throw refusal(
+                    file + " extends the packages of Hazelcast itself, so it works only on Hazelcast's own class path."
+                            + " Remove it from this folder. To use it, embed the members in an application that has it"
+                            + " (docs/guides/embedded.md)");
         }
     }
 

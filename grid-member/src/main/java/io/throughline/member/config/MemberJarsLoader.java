@@ -1,6 +1,5 @@
 package io.throughline.member.config;
 
-import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.core.Hazelcast;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -31,15 +31,16 @@ final class MemberJarsLoader extends URLClassLoader {
     /** Earlier versions of Hazelcast kept their copies of other libraries under com.hazelcast.com and com.hazelcast.org. */
     private static final Set<String> FORMER_PACKAGES = Set.of("com", "org");
 
+    static final String SERVICES = "META-INF/services/";
+
     static {
         registerAsParallelCapable();
     }
 
-    private final ReplacedHooks replaced;
+    private final Set<String> withheld = ConcurrentHashMap.newKeySet();
 
-    MemberJarsLoader(List<URL> jars, SerializationConfig settings) {
+    MemberJarsLoader(List<URL> jars) {
         super("member-jars", jars.toArray(URL[]::new), MemberJarsLoader.class.getClassLoader());
-        this.replaced = new ReplacedHooks(settings, this);
         // A search in vain opens every jar now, so that one which is later removed or renamed stays readable.
         findResource("META-INF/no-such-resource");
     }
@@ -54,6 +55,16 @@ final class MemberJarsLoader extends URLClassLoader {
                 || Hazelcast.class.getResource("/com/hazelcast/" + subpackage + "/") != null;
     }
 
+    /** Takes a class out of the jars' files for a service. */
+    void withhold(String service, String className) {
+        withheld.add(SERVICES + service + " " + className);
+    }
+
+    /** Returns the name in a line of a service file, which is empty if the line has none. */
+    static String classIn(String line) {
+        return line.replaceFirst("#.*", "").strip();
+    }
+
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         if (hides(name)) {
@@ -64,11 +75,10 @@ final class MemberJarsLoader extends URLClassLoader {
 
     @Override
     public Enumeration<URL> findResources(String name) throws IOException {
-        if (!name.startsWith("META-INF/services/")) {
+        if (!name.startsWith(SERVICES)) {
             return super.findResources(name);
         }
-        String service = name.substring(name.lastIndexOf('/') + 1);
-        Predicate<String> hidden = hook -> hides(hook) || replaced.include(service, hook);
+        Predicate<String> hidden = hook -> hides(hook) || withheld.contains(name + " " + hook);
         List<URL> files = new ArrayList<>();
         for (URL file : Collections.list(super.findResources(name))) {
             files.add(new URL(null, file.toExternalForm(), new VisibleServices(file, hidden)));
@@ -104,8 +114,7 @@ final class MemberJarsLoader extends URLClassLoader {
             try (InputStream content = file.openStream()) {
                 return new String(content.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
-                        .filter(line ->
-                                !hidden.test(line.replaceFirst("#.*", "").strip()))
+                        .filter(line -> !hidden.test(classIn(line)))
                         .collect(Collectors.joining("\n"));
             }
         }

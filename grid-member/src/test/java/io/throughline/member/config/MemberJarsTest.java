@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.SerializationConfig;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.serialization.SerializationService;
 import com.hazelcast.internal.serialization.impl.DefaultSerializationServiceBuilder;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +28,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberJarsTest {
+
+    private static final String FACTORIES = "com.hazelcast.DataSerializerHook";
+    private static final String SERIALIZERS = "com.hazelcast.SerializerHook";
+
+    private static final String FACTORY_HOOK = """
+            implements com.hazelcast.internal.serialization.DataSerializerHook, DataSerializableFactory {
+                public int getFactoryId() { return 7; }
+                public DataSerializableFactory createFactory() { return this; }
+                public IdentifiedDataSerializable create(int type) { return null; }
+            }
+            """;
+
+    private static final String NEGATIVE_HOOK = """
+            implements SerializerHook<java.net.URI>, ByteArraySerializer<java.net.URI> {
+                public Class<java.net.URI> getSerializationType() { return java.net.URI.class; }
+                public boolean isOverwritable() { return true; }
+                public Serializer createSerializer() { return this; }
+                public int getTypeId() { return -205; }
+                public byte[] write(java.net.URI value) { return value.toString().getBytes(); }
+                public java.net.URI read(byte[] bytes) { return java.net.URI.create(new String(bytes)); }
+            }
+            """;
 
     @TempDir
     Path config;
@@ -131,21 +156,7 @@ class MemberJarsTest {
 
     @Test
     void a_factory_that_the_settings_name_replaces_its_hook() throws Exception {
-        Path source = Files.writeString(config.resolve("Hook.java"), """
-                import com.hazelcast.nio.serialization.*;
-                public class Hook implements com.hazelcast.internal.serialization.DataSerializerHook, DataSerializableFactory {
-                    public int getFactoryId() { return 7; }
-                    public DataSerializableFactory createFactory() { return this; }
-                    public IdentifiedDataSerializable create(int type) { return null; }
-                }
-                """);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
-                .isZero();
-        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(folder.resolve("hook.jar")))) {
-            jar.putNextEntry(new JarEntry("Hook.class"));
-            Files.copy(config.resolve("Hook.class"), jar);
-        }
-        jar("services.jar", "META-INF/services/com.hazelcast.DataSerializerHook", "Hook # ours");
+        hookJar("hook.jar", FACTORIES, "Hook", FACTORY_HOOK);
         SerializationConfig same = new SerializationConfig().addDataSerializableFactoryClass(7, "Hook");
         SerializationConfig other = new SerializationConfig().addDataSerializableFactoryClass(8, "Hook");
         var service = new DefaultSerializationServiceBuilder().setConfig(same);
@@ -158,6 +169,75 @@ class MemberJarsTest {
                         .build())
                 .as("a factory with another id leaves the hook in place")
                 .hasMessageContaining("[7] is already registered");
+    }
+
+    @Test
+    void the_serializer_of_an_add_on_keeps_its_negative_id_and_its_bytes() throws IOException {
+        hookJar("add-on.jar", SERIALIZERS, "com.hazelcast.addon.Hook", NEGATIVE_HOOK);
+        SerializationConfig settings = new SerializationConfig();
+        ClassLoader loader = MemberJars.load(folder, settings).orElseThrow();
+        SerializationService service = new DefaultSerializationServiceBuilder()
+                .setConfig(settings)
+                .setClassLoader(loader)
+                .build();
+
+        Data data = service.toData(URI.create("a"));
+
+        assertThat(data.getType()).isEqualTo(-205);
+        assertThat(data.toByteArray()).hasSize(13).endsWith(0, 0, 0, 1, 'a');
+        assertThat(service.<URI>toObject(data)).hasToString("a");
+    }
+
+    @Test
+    void a_negative_id_of_the_users_own_is_refused() throws IOException {
+        Path jar = hookJar("shop.jar", SERIALIZERS, "com.example.Hook", NEGATIVE_HOOK);
+
+        assertRefused(jar + " has the serialization hook com.example.Hook, which has the type id -205. Give it");
+    }
+
+    @Test
+    void two_hooks_with_one_id_are_refused_with_both_jars() throws IOException {
+        Path first = hookJar("a.jar", FACTORIES, "First", FACTORY_HOOK);
+        Path second = hookJar("b.jar", FACTORIES, "Second", FACTORY_HOOK);
+
+        assertRefused(second + " has the serialization hook Second, which has the id 7, as First in " + first);
+    }
+
+    @Test
+    void a_hook_that_lacks_a_dependency_is_refused() throws IOException {
+        Path jar = hookJar("shop.jar", FACTORIES, "Hook", "extends Library " + FACTORY_HOOK + "class Library {}");
+
+        assertRefused(jar
+                + " has the serialization hook Hook, which can't be loaded (java.lang.NoClassDefFoundError: Library)");
+    }
+
+    @Test
+    void a_module_of_hazelcast_is_refused_but_a_copy_of_hazelcast_is_not() throws IOException {
+        jar("hazelcast.jar", "com/hazelcast/core/Hazelcast.class");
+        assertThat(MemberJars.load(folder, new SerializationConfig())).isPresent();
+
+        Path module = jar("connector.jar", "com/hazelcast/jet/kafka/KafkaSources.class");
+        assertRefused(module + " extends the packages of Hazelcast itself");
+    }
+
+    /** Compiles a hook, and writes a jar with that class alone and its service file. */
+    private Path hookJar(String name, String service, String hook, String body) throws IOException {
+        int dot = hook.lastIndexOf('.');
+        String simpleName = hook.substring(dot + 1);
+        Path source = Files.writeString(
+                config.resolve(simpleName + ".java"),
+                (dot < 0 ? "" : "package " + hook.substring(0, dot) + ";")
+                        + "import com.hazelcast.nio.serialization.*; public class " + simpleName + " " + body);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
+                .isZero();
+        Path file = folder.resolve(name);
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
+            jar.putNextEntry(new JarEntry(hook.replace('.', '/') + ".class"));
+            Files.copy(config.resolve(simpleName + ".class"), jar);
+            jar.putNextEntry(new JarEntry("META-INF/services/" + service));
+            jar.write((hook + " # ours").getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
     }
 
     private void assertRefused(String text) {
