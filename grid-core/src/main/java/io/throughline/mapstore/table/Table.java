@@ -207,8 +207,24 @@ public interface Table {
     /** The ends of rows. The methods that return SQL take rows as {@link Batches} does. */
     interface Ends {
 
-        /** @param bytes about how large the value is */
-        record ExpiredKey(String map, Key key, int bytes) {}
+        /**
+         * @param bytes about how large the value is
+         * @param end when the entry has expired, as the shard writes that time
+         */
+        record ExpiredKey(String map, Key key, int bytes, String end) {}
+
+        /**
+         * Leaves some expired rows out of a search.
+         *
+         * @param ages for each map, how long ago a row must have been written to be left out
+         * @param longest after how long since its end a row is found nevertheless
+         */
+        record Waiting(Map<String, Duration> ages, Duration longest) {}
+
+        /** Where a search begins: at rows that have ended at this time or later, and after so many of them. */
+        record Position(String end, int skipped) {
+            public static final Position FIRST = new Position("-infinity", 0);
+        }
 
         /** Removes those of the entries that have expired. {@link #readExpired} reads the result. */
         Sql expire(List<RowWrite> rows);
@@ -223,7 +239,8 @@ public interface Table {
         Sql changeEnds(List<RowWrite> rows);
 
         /** Finds expired entries of all maps in the table, those that expired first before the others. */
-        List<ExpiredKey> expired(Connection connection, Collection<Integer> partitions, int skipped, int limit)
+        List<ExpiredKey> expired(
+                Connection connection, Collection<Integer> partitions, Waiting waiting, Position from, int limit)
                 throws SQLException;
     }
 
@@ -240,9 +257,15 @@ public interface Table {
         /**
          * Gives their map's lifetime to some of the rows that a resilient client or SQL has written, which do not know that lifetime.
          *
+         * @param leftOut the maps whose rows are not looked for
+         * @param ofMap returns null for a map whose rows are to stay as they are
          * @return whether more such rows may be waiting
          */
-        boolean complete(Connection connection, Collection<Integer> partitions, Function<String, Lifetime> ofMap)
+        boolean complete(
+                Connection connection,
+                Collection<Integer> partitions,
+                Set<String> leftOut,
+                Function<String, @Nullable Lifetime> ofMap)
                 throws SQLException;
     }
 

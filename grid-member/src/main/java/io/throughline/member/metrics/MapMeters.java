@@ -25,8 +25,11 @@ public final class MapMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        // Opened once, so that clients and Management Center list the declared maps before their first use.
-        statistics.config().maps().forEach(map -> statistics.member().getMap(map.name()));
+        // Opened once, so that clients and Management Center list the declared maps before their first use. A plain map
+        // is not, because that would fix its settings before its application has added them.
+        statistics.config().maps().stream()
+                .filter(map -> !map.isPlain())
+                .forEach(map -> statistics.member().getMap(map.name()));
         for (GridMapConfig map : statistics.config().tables()) {
             new OneMap(registry, new MapSnapshot(() -> statistics.of(map)), Tags.of("map", map.name())).register();
         }

@@ -73,6 +73,7 @@ final class ConfiguredMaps {
         if (hasPlainMaps()) {
             hooks.maps().cloneForProcessors(this::holdsPlainObjects);
             ConfigHooks.onOpened(hooks.maps(), late::opened, late::destroyed);
+            ConfigHooks.onCreated(hooks.maps(), late::created);
             new ConfigHooks(member).onAddedEntry(late::added);
         }
         ConfigHooks.onCreated(hooks.maps(), this::report);
@@ -135,6 +136,12 @@ final class ConfiguredMaps {
             return;
         }
         MapConfig entry = settings.given(map);
+        if (declaration != null && GivenSettings.hasOwnStore(entry)) {
+            log.warn(
+                    "The store that was set at run time for map {} is not used, because {} in throughline.yaml stores the map. Remove one of them",
+                    map,
+                    declaration.setting());
+        }
         if (!Structure.isHazelcasts(map)
                 && !entry.getName().equals(GivenSettings.DEFAULT)
                 && !entriesOfStart.contains(entry.getName())) {

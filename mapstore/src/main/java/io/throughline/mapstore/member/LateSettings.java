@@ -8,6 +8,8 @@ import io.throughline.mapstore.config.MapPatterns;
 import io.throughline.mapstore.hazelcast.node.MapConfigs;
 import io.throughline.mapstore.settings.GivenSettings;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -16,10 +18,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles the settings that are added for a plain map which this member has already.
  *
- * <p>After a restart, the purge of expired rows creates maps before their application is back. Such a map is dropped from memory, so the
- * settings apply. A map that a program has opened keeps its settings, as in Hazelcast. A member that joins later would use the new ones,
- * though, and might keep its part of the map in memory. A mark prevents that. It is itself a run-time entry, so it reaches each member
- * together with the settings, and lasts exactly as long. Thread-safe.
+ * <p>Background work can create a map before its application has set it up: {@code initial-load}, a look-up of the console, or a purge
+ * that has waited in vain. Such a map is dropped from memory, so the settings apply. A map that a program has opened keeps its settings,
+ * as in Hazelcast. A member that joins later would use the new ones, though, and might keep its part of the map in memory. A mark prevents
+ * that. It is itself a run-time entry, so it reaches each member together with the settings, and lasts exactly as long. Thread-safe.
  */
 final class LateSettings {
 
@@ -33,6 +35,9 @@ final class LateSettings {
     /** The maps that were stored and plain when a program opened them. */
     private final Set<String> opened = ConcurrentHashMap.newKeySet();
 
+    /** The settings of each plain map that was created before a program opened it. */
+    private final Map<String, MapConfig> createdWith = new ConcurrentHashMap<>();
+
     LateSettings(MapConfigs settings, GridConfig grid) {
         this.settings = settings;
         this.grid = grid;
@@ -43,13 +48,21 @@ final class LateSettings {
         return opened.contains(map) || settings.wasAdded(MARK + map);
     }
 
-    /** An application may also set a lifetime through the running member's {@code getMapConfig}, of which no listener hears. */
+    void created(String map) {
+        if (!opened.contains(map) && isPlain(map)) {
+            createdWith.put(map, comparable(map));
+        }
+    }
+
+    /** Hazelcast itself adds an entry under the map's name, and notes query caches in it. */
+    private MapConfig comparable(String map) {
+        return new MapConfig(settings.given(map)).setName(map).setQueryCacheConfigs(List.of());
+    }
+
+    /** An application may also edit its settings through the running member's {@code getMapConfig}, of which no listener hears. */
     void opened(String map) {
-        MapConfig inForce = settings.inForce(map);
-        if (inForce != null
-                && isPlain(map)
-                && isUnused(map)
-                && !GivenSettings.lifetime(inForce).equals(GivenSettings.lifetime(settings.given(map)))) {
+        MapConfig early = createdWith.remove(map);
+        if (early != null && isUnused(map) && !early.equals(comparable(map))) {
             settings.forget(map);
         }
         if (isPlain(map)) {
@@ -59,6 +72,7 @@ final class LateSettings {
 
     void destroyed(String map) {
         opened.remove(map);
+        createdWith.remove(map);
     }
 
     boolean isPlain(String map) {
@@ -90,6 +104,7 @@ final class LateSettings {
 
     private void apply(String map, MapConfig entry) {
         if (settings.inForce(map) != null && isUnused(map)) {
+            createdWith.remove(map);
             settings.forget(map);
         } else if (settings.inForce(map) != null) {
             log.warn(

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.member;
 
 import com.hazelcast.config.MapConfig;
+import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.hazelcast.hook.ConfigHooks;
@@ -53,8 +54,17 @@ final class MapLookup implements ConfigHooks.Lookup {
         if (declaration == null || map.equals(GivenSettings.DEFAULT)) {
             return hazelcasts.get();
         }
-        MapConfig entry = entryOf(map, declaration);
-        return declaration.isPlain() ? hazelcasts.get().setBackupCount(entry.getBackupCount()) : entry;
+        if (!declaration.isPlain()) {
+            return entryOf(map, declaration);
+        }
+        MapConfig entry = settings.given(map);
+        if (GivenSettings.isUnwritten(entry)) {
+            settings.ofStart()
+                    .getMapConfigs()
+                    .computeIfAbsent(
+                            StringPartitioningStrategy.getBaseName(map), name -> new LookedUpEntry(name, entry));
+        }
+        return hazelcasts.get();
     }
 
     /** A name that cannot be stored gets our store too, which refuses it. */
@@ -67,6 +77,9 @@ final class MapLookup implements ConfigHooks.Lookup {
     MapConfig entryOf(String map, GridMapConfig declaration) {
         if (declaration.isPlain()) {
             MapConfig entry = settings.given(map);
+            if (entry instanceof LookedUpEntry lookedUp) {
+                return lookedUp.ofStoredMap();
+            }
             return GivenSettings.isUnwritten(entry) ? GivenSettings.blank(GivenSettings.DEFAULT) : entry;
         }
         MapConfig entry = settings.ofStart().getMapConfigOrNull(map);

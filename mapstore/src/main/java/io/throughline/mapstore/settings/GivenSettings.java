@@ -69,7 +69,7 @@ public final class GivenSettings {
                         || eviction.getComparatorClassName() != null);
     }
 
-    static boolean hasOwnStore(MapConfig entry) {
+    public static boolean hasOwnStore(MapConfig entry) {
         MapStoreConfig store = entry.getMapStoreConfig();
         return store != null
                 && store.isEnabled()

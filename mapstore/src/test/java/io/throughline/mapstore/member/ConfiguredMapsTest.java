@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import com.example.shop.Settings;
 import com.hazelcast.config.CacheDeserializedValues;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.EntryListenerConfig;
@@ -25,6 +26,7 @@ import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapStoreAdapter;
 import com.hazelcast.map.listener.EntryAddedListener;
+import com.hazelcast.map.listener.EntryExpiredListener;
 import com.hazelcast.partition.strategy.StringPartitioningStrategy;
 import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.Throughline;
@@ -36,7 +38,9 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.NearCopies;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.time.Duration;
@@ -58,6 +62,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** An application's own map settings, in a drop-in grid that also has maps with semantics: cache. */
@@ -106,13 +111,7 @@ class ConfiguredMapsTest {
                 .addMapConfig(indexed())
                 .addMapConfig(bounded("bounded"))
                 .addMapConfig(bounded("named-bounded"))
-                .addMapConfig(new MapConfig("own")
-                        .setMapStoreConfig(new MapStoreConfig().setImplementation(new MapStoreAdapter<>() {
-                            @Override
-                            public void store(Object key, Object value) {
-                                ownStore.add(key);
-                            }
-                        })))
+                .addMapConfig(new MapConfig("own").setMapStoreConfig(storeInto(ownStore)))
                 .addMapConfig(new MapConfig("objects").setInMemoryFormat(InMemoryFormat.OBJECT))
                 .addMapConfig(new MapConfig("tuned")
                         .setBackupCount(0)
@@ -131,6 +130,15 @@ class ConfiguredMapsTest {
         log.setLevel(null);
         client.shutdown();
         grid.close();
+    }
+
+    private static MapStoreConfig storeInto(List<Object> keys) {
+        return new MapStoreConfig().setImplementation(new MapStoreAdapter<>() {
+            @Override
+            public void store(Object key, Object value) {
+                keys.add(key);
+            }
+        });
     }
 
     private static MapConfig indexed() {
@@ -224,14 +232,121 @@ class ConfiguredMapsTest {
         assertThat(sum("ttl_ms / 1000", "nameless.User")).isEqualTo(600);
     }
 
-    private void letThePurgeCreate(String map) {
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "other", "indexed", "tuned", "a-short", "named-bounded", "kv", "cached-silent"})
+    void an_application_finds_the_settings_that_a_stock_member_would_show(String map) {
+        Config stock = new Config().setMapConfigs(member.getConfig().getMapConfigs());
+
+        assertThat(Settings.copyOf(member, map)).isEqualTo(new MapConfig(stock.findMapConfig(map)));
+    }
+
+    /** Settings that are added at run time are serialized, so they name their store by its class. */
+    public static final class NamedStore extends MapStoreAdapter<Object, Object> {
+        private static final List<Object> keys = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void store(Object key, Object value) {
+            keys.add(key);
+        }
+    }
+
+    @Test
+    void copied_settings_keep_their_store_and_their_bound() {
+        MapConfig own = Settings.copyOf(member, "default").setName("copied-own");
+        own.getMapStoreConfig().setEnabled(true).setClassName(NamedStore.class.getName());
+        member.getConfig().addMapConfig(own);
+        MapConfig bounded = Settings.copyOf(member, "other").setName("copied-bounded");
+        bounded.getEvictionConfig().setEvictionPolicy(EvictionPolicy.LRU).setSize(1_000);
+        client.getConfig().addMapConfig(bounded);
+        client.getConfig().addMapConfig(Settings.copyOf(member, "kv").setName("copied-stored"));
+        List<String> maps = List.of("copied-own", "copied-bounded", "copied-stored");
+
+        maps.forEach(map -> client.getMap(map).set("k", "v"));
+
+        assertThat(NamedStore.keys).containsExactly("k");
+        assertThat(maps).map(map -> sum("ttl_ms / 1000", map)).containsExactly(0L, 0L, 3_600L);
+    }
+
+    /** Gives a map that nobody has opened a permanent row and an expired one, as if they were from before a restart. */
+    private void leaveRows(String map, String expiredAgo) {
         IMap<String, String> before = client.getMap("before-" + map);
         before.set("expired", "v");
         before.set("kept", "v", 0, TimeUnit.SECONDS);
-        execute(
-                "UPDATE app.entries SET map = '%1$s', expires_at = expires_at - interval '1 day' WHERE map = 'before-%1$s'"
-                        .formatted(map));
+        execute("""
+                UPDATE app.entries SET map = '%1$s', written_at = now() - interval '30 days',
+                    expires_at = expires_at - interval '1 hour' - interval '%2$s'
+                WHERE map = 'before-%1$s'""".formatted(map, expiredAgo));
+    }
+
+    private void letThePurgeCreate(String map) {
+        leaveRows(map, "8 days");
         soon().until(() -> sum("1", map) == 1);
+    }
+
+    /** Rows are purged in the order of their ends, and this key is on the same shard as those that wait. */
+    private void awaitPurge() {
+        client.getMap("purged-last").set("expired", "v", 1, TimeUnit.MILLISECONDS);
+        soon().until(() -> sum("1", "purged-last") == 0);
+    }
+
+    @Test
+    void the_events_of_rows_from_before_the_start_wait_for_a_listener() {
+        leaveRows("reminders", "1 day");
+        awaitPurge();
+        assertThat(new MemberMaps(MemberInternals.of(member)).names()).doesNotContain("reminders");
+
+        IMap<String, String> reminders = client.getMap("reminders");
+        assertThat(reminders.get("expired")).isNull();
+        awaitPurge();
+        List<String> expired = new CopyOnWriteArrayList<>();
+        reminders.addEntryListener((EntryExpiredListener<String, String>) event -> expired.add(event.getKey()), false);
+
+        soon().untilAsserted(() -> assertThat(expired).containsExactly("expired"));
+    }
+
+    @Test
+    void more_waiting_rows_than_one_step_takes_hold_up_no_other_map() {
+        leaveRows("backlog", "1 day");
+        execute("""
+                INSERT INTO app.entries (map, key, partition, value, written_at, expires_at, ttl_ms, max_idle_ms)
+                SELECT 'backlog-' || number, key, partition, value, written_at, expires_at, 1, 0
+                FROM app.entries, generate_series(1, 600) AS number WHERE map = 'backlog' AND expires_at IS NOT NULL""");
+
+        awaitPurge();
+
+        assertThat(grid.database().sum("SELECT count(value) FROM app.entries WHERE map LIKE 'backlog-%'"))
+                .isEqualTo(600);
+    }
+
+    @Test
+    void a_row_of_sql_gets_the_lifetime_that_the_application_adds_later() {
+        client.getMap("before-inserted").set("expired", "v");
+        execute(
+                "UPDATE app.entries SET map = 'inserted', ttl_ms = NULL, max_idle_ms = NULL, expires_at = NULL WHERE map = 'before-inserted'");
+        awaitPurge();
+        awaitPurge();
+
+        client.getConfig().addMapConfig(new MapConfig("inserted").setTimeToLiveSeconds(7_200));
+        client.getMap("inserted");
+
+        soon().until(() -> sum("ttl_ms", "inserted") > 0);
+        assertThat(sum("ttl_ms / 1000", "inserted")).isEqualTo(7_200);
+    }
+
+    @Test
+    void an_edited_store_and_bound_apply_although_the_purge_has_created_the_maps_before() {
+        List<String> maps = List.of("purged-own", "purged-bounded");
+        maps.forEach(this::letThePurgeCreate);
+        List<Object> keys = new CopyOnWriteArrayList<>();
+
+        member.getConfig().getMapConfig("purged-own").setMapStoreConfig(storeInto(keys));
+        member.getConfig()
+                .getMapConfig("purged-bounded")
+                .setEvictionConfig(bounded("any").getEvictionConfig());
+        maps.forEach(map -> member.getMap(map).set("new", "v"));
+
+        assertThat(keys).containsExactly("new");
+        assertThat(maps).map(map -> sum("1", map)).containsExactly(1L, 1L);
     }
 
     @Test
@@ -433,8 +548,14 @@ class ConfiguredMapsTest {
             assertThat(configOf(second).map("joined-bounded")).isEmpty();
             assertThat(configOf(second).map("joined-late")).isPresent();
             second.getConfig().getMapConfig("looked-at");
-            assertThat(Stream.of("other", "looked-at").map(second.getConfig()::findMapConfig))
+            assertThat(Stream.of("other", "looked-at")
+                            .map(map -> second.getConfig().findMapConfig(map)))
                     .allMatch(map -> map.getBackupCount() == 2 && map.getTimeToLiveSeconds() == 0);
+            assertThat(new MapConfig(second.getConfig().getMapConfig("looked-at")))
+                    .isEqualTo(new MapConfig("looked-at"));
+            second.getConfig().getMapConfig("one-backup").setBackupCount(1);
+            assertThat(second.getConfig().findMapConfig("one-backup").getBackupCount())
+                    .isOne();
             awaitLine("has a time to live of 3600 s here, and no lifetime there");
         } finally {
             grid.shutDown(second);

@@ -472,7 +472,7 @@ class ScansAcrossMovesTest {
                 "INSERT INTO app.entries (map, key, partition, value, written_at) VALUES ('app-left', 'tombstone', 0, NULL, '2000-01-01'), ('app-left', 'entry', 0, 'v', now())");
         try (Connection connection = database.connect(source)) {
             table.tombstones().purge(connection, 0, 1_000, Duration.ofHours(1));
-            table.lifetimes().complete(connection, MOVED, map -> Lifetime.ENDLESS);
+            table.lifetimes().complete(connection, MOVED, Set.of(), map -> Lifetime.ENDLESS);
             assertThatThrownBy(() -> table.lifetimes()
                             .renew(connection, List.of(RowAddress.of(Verb.LOAD, table, "gone", 0, source))))
                     .matches(Share::hasMoved);

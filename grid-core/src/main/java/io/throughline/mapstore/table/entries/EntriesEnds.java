@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,9 +47,13 @@ final class EntriesEnds implements Table.Ends {
             FROM unnest(<<?::text[], >>?::{key}[], %s) AS batch (<<map, >>key, %s)
             WHERE <<row.map = batch.map AND >>row.key = batch.key AND row.value IS NOT NULL AND %s{and_knows_ends}""";
 
+    /** The maps that wait are looked up in a document. A join with them could cost the order of the index, and sort all expired rows. */
     private static final String EXPIRED = """
-            SELECT {whole_key}, %s<[ + coalesce(octet_length(long_key), 0)]><<, map>> FROM {table}
-            WHERE expires_at <= now() AND value IS NOT NULL AND partition = ANY (?)
+            SELECT {whole_key}, %s<[ + coalesce(octet_length(long_key), 0)]><<, map>>, expires_at::text AS ended FROM {table}
+            WHERE expires_at <= now() AND expires_at >= ?::timestamptz AND value IS NOT NULL AND partition = ANY (?)
+                AND NOT coalesce(
+                    written_at <= now() - ((SELECT jsonb_object(?::text[], ?::text[])) ->> %s)::bigint * interval '1 ms'
+                    AND expires_at > now() - ?::bigint * interval '1 ms', false)
             ORDER BY expires_at OFFSET ? LIMIT ?""";
 
     private final EntriesLayout layout;
@@ -88,18 +93,33 @@ final class EntriesEnds implements Table.Ends {
     }
 
     @Override
-    public List<ExpiredKey> expired(Connection connection, Collection<Integer> partitions, int skipped, int limit)
+    public List<ExpiredKey> expired(
+            Connection connection, Collection<Integer> partitions, Waiting waiting, Position from, int limit)
             throws SQLException {
-        Sql sql = Sql.of(layout.fill(EXPIRED.formatted(layout.value().estimatedBytes("value"))))
+        List<Map.Entry<String, Duration>> ages = List.copyOf(waiting.ages().entrySet());
+        String map = layout.map() == null ? "?::text" : "map";
+        Sql sql = Sql.of(layout.fill(EXPIRED.formatted(layout.value().estimatedBytes("value"), map)))
+                .with(from.end())
                 .withArray("int4", partitions.toArray(Integer[]::new))
-                .with(skipped)
-                .with(limit);
+                .withArray("text", ages.stream().map(Map.Entry::getKey).toArray(String[]::new))
+                .withArray(
+                        "text",
+                        ages.stream()
+                                .map(age -> Long.toString(age.getValue().toMillis()))
+                                .toArray(String[]::new));
+        if (layout.map() == null) {
+            sql.with(declaredMap);
+        }
+        sql.with(waiting.longest().toMillis()).with(from.skipped()).with(limit);
         List<ExpiredKey> keys = new ArrayList<>();
         try (PreparedStatement statement = sql.prepare(connection);
                 ResultSet rows = statement.executeQuery()) {
             while (rows.next()) {
                 keys.add(new ExpiredKey(
-                        mapOf(rows), Objects.requireNonNull(layout.keyType().read(rows, 1)), rows.getInt(2)));
+                        mapOf(rows),
+                        Objects.requireNonNull(layout.keyType().read(rows, 1)),
+                        rows.getInt(2),
+                        rows.getString("ended")));
             }
         }
         return keys;

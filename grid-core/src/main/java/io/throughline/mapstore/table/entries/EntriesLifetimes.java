@@ -15,7 +15,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SQL that only the table of a plain map has. It changes no value and can be repeated, so it needs neither a writer's lock nor a
@@ -47,7 +49,8 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
             "SELECT count(throughline.hold_partition(partition)) FROM unnest(?) AS partition";
 
     private static final String INCOMPLETE = "SELECT ctid::text, (SELECT " + ServedRows.SHARDS_ARE_FIXED
-            + ")<<, map>> FROM {table} WHERE max_idle_ms IS NULL AND partition = ANY (?) LIMIT " + ROWS_EACH_STEP;
+            + ")<<, map>> FROM {table} WHERE max_idle_ms IS NULL AND partition = ANY (?)<< AND map <> ALL (?)>> LIMIT "
+            + ROWS_EACH_STEP;
 
     /**
      * An end that SQL has set becomes the time to live. Nobody knows when the row was last read, so its idle time begins now.
@@ -97,13 +100,23 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
     }
 
     @Override
-    public boolean complete(Connection connection, Collection<Integer> partitions, Function<String, Lifetime> ofMap)
+    public boolean complete(
+            Connection connection,
+            Collection<Integer> partitions,
+            Set<String> leftOut,
+            Function<String, @Nullable Lifetime> ofMap)
             throws SQLException {
-        Incomplete incomplete = incomplete(connection, partitions);
+        if (layout.map() == null && leftOut.contains(declaredMap)) {
+            return false;
+        }
+        Incomplete incomplete = incomplete(connection, partitions, leftOut);
         String served = incomplete.shardsAreFixed() ? ServedRows.SHARDS_ARE_FIXED : ServedRows.BY_ROUTES;
         int completed = 0;
         for (Map.Entry<String, List<String>> map : incomplete.places().entrySet()) {
             Lifetime lifetime = ofMap.apply(map.getKey());
+            if (lifetime == null) {
+                continue;
+            }
             Sql sql = Sql.of(
                             NO_WAITING,
                             layout.fill(
@@ -124,8 +137,12 @@ record EntriesLifetimes(EntriesLayout layout, String declaredMap) implements Tab
     /** @param places the physical places of rows, by their maps */
     private record Incomplete(Map<String, List<String>> places, boolean shardsAreFixed) {}
 
-    private Incomplete incomplete(Connection connection, Collection<Integer> partitions) throws SQLException {
+    private Incomplete incomplete(Connection connection, Collection<Integer> partitions, Set<String> leftOut)
+            throws SQLException {
         Sql sql = Sql.of(NO_WAITING, layout.fill(INCOMPLETE)).withArray("int4", partitions.toArray(Integer[]::new));
+        if (layout.map() != null) {
+            sql.withArray("text", leftOut.toArray(String[]::new));
+        }
         Map<String, List<String>> places = new HashMap<>();
         boolean fixed = false;
         try (PreparedStatement statement = sql.prepare(connection);

@@ -5,11 +5,14 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import io.throughline.mapstore.routing.Share;
+import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Ends.ExpiredKey;
+import io.throughline.mapstore.table.Table.Ends.Position;
+import io.throughline.mapstore.table.Table.Ends.Waiting;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,12 +25,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Finds the expired rows of this member's partitions on one shard, and has their partitions remove them. Each shard has its own thread,
- * so a failing shard delays no other. Reads never depend on the purge, because they leave out expired rows themselves.
+ * so a failing shard delays no other. Reads never depend on the purge, because they leave out expired rows themselves. After
+ * the member's start, some rows wait for their application ({@link AwaitedMaps}).
  */
 final class ExpiryPurge implements MemberShard.Task {
 
@@ -45,10 +50,16 @@ final class ExpiryPurge implements MemberShard.Task {
 
     private static final long BYTES_EACH_STEP = 4 << 20;
 
+    /** A search reads past all rows that wait. A rest of so many times its duration keeps a large backlog from occupying the shard. */
+    private static final int REST_FOR_EACH_SEARCH = 10;
+
+    private static final Duration LONGEST_REST = Duration.ofSeconds(10);
+
     private final ShardPool pool;
     private final List<Table> tables;
     private final Supplier<List<Integer>> partitions;
     private final RowEnds ends;
+    private final AwaitedMaps awaited;
     private final CountDownLatch closed = new CountDownLatch(1);
     private long nextWarning = System.nanoTime();
 
@@ -56,11 +67,13 @@ final class ExpiryPurge implements MemberShard.Task {
      * @param tables those with {@code entry-ttl: row}
      * @param partitions returns the partitions that this member may write now
      */
-    ExpiryPurge(ShardPool pool, List<Table> tables, Supplier<List<Integer>> partitions, RowEnds ends) {
+    ExpiryPurge(
+            ShardPool pool, List<Table> tables, Supplier<List<Integer>> partitions, RowEnds ends, AwaitedMaps awaited) {
         this.pool = pool;
         this.tables = tables;
         this.partitions = partitions;
         this.ends = ends;
+        this.awaited = awaited;
     }
 
     @Override
@@ -77,8 +90,7 @@ final class ExpiryPurge implements MemberShard.Task {
             while (!closed.await(more ? 0 : INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 more = false;
                 for (Pass pass : passes) {
-                    more |= pass.completeLifetimes();
-                    more |= pass.step();
+                    more |= pass.advance();
                 }
             }
         } catch (InterruptedException e) {
@@ -91,32 +103,77 @@ final class ExpiryPurge implements MemberShard.Task {
 
         private final Table table;
         private Set<ExpiredKey> tried = Set.of();
-        private int skipped;
+        private Position position = Position.FIRST;
+        private long nextStep = System.nanoTime();
+        private long lastSearchNanos;
+
+        /** The maps whose lifetime an application may still add. */
+        private final Set<String> unconfigured = new HashSet<>();
+
+        private Waiting waiting = awaited.waiting();
 
         Pass(Table table) {
             this.table = table;
         }
 
+        /** Returns whether more rows may be due. */
+        boolean advance() throws InterruptedException {
+            long begin = System.nanoTime();
+            if (begin - nextStep < 0) {
+                return false;
+            }
+            boolean more = completeLifetimes();
+            long searched = System.nanoTime() - begin;
+            more |= step();
+            if (!more && !(waiting.ages().isEmpty() && unconfigured.isEmpty())) {
+                nextStep =
+                        begin + Math.min(REST_FOR_EACH_SEARCH * (searched + lastSearchNanos), LONGEST_REST.toNanos());
+            }
+            return more;
+        }
+
         /** Gives the rows that others have written into a plain map their ends. Returns whether more of them may be waiting. */
-        boolean completeLifetimes() {
+        private boolean completeLifetimes() {
             if (!table.has(Table.Trait.PLAIN)) {
                 return false;
             }
             try (ShardConnection connection = pool.connect()) {
-                return table.lifetimes().complete(connection.jdbc(), partitions.get(), ends::lifetimeOf);
+                unconfigured.removeIf(map -> !isUnconfigured(map));
+                Set<String> leftOut = Set.copyOf(unconfigured);
+                return table.lifetimes().complete(connection.jdbc(), partitions.get(), leftOut, this::lifetimeOf)
+                        || unconfigured.size() > leftOut.size();
             } catch (SQLException | RuntimeException | Error failure) {
                 warn(failure);
                 return false;
             }
         }
 
+        private boolean isUnconfigured(String map) {
+            return awaited.isUnopened(map) && !ends.isConfigured(map);
+        }
+
+        private @Nullable Lifetime lifetimeOf(String map) {
+            if (isUnconfigured(map)) {
+                unconfigured.add(map);
+                return null;
+            }
+            return ends.lifetimeOf(map);
+        }
+
         /** Returns whether more rows may be waiting. */
-        boolean step() throws InterruptedException {
+        private boolean step() throws InterruptedException {
             try {
                 List<ExpiredKey> found = find();
+                if (!awaited.accepts(found.stream().map(ExpiredKey::map).toList(), waiting)) {
+                    return true;
+                }
                 List<ExpiredKey> fresh =
                         found.stream().filter(key -> !tried.contains(key)).toList();
-                skipped += found.size() - fresh.size();
+                // Later steps need not read past the waiting rows before the first one that was found.
+                String end = position.skipped() == 0 && !found.isEmpty()
+                        ? found.get(0).end()
+                        : position.end();
+                position = new Position(end, position.skipped() + found.size() - fresh.size());
                 List<ExpiredKey> taken = withinBytes(fresh);
                 tried = new HashSet<>(taken);
                 if (expire(taken) && (found.size() == ROWS_EACH_STEP || taken.size() < fresh.size())) {
@@ -126,7 +183,7 @@ final class ExpiryPurge implements MemberShard.Task {
                 warn(failure);
             }
             tried = Set.of();
-            skipped = 0;
+            position = Position.FIRST;
             return false;
         }
 
@@ -136,7 +193,16 @@ final class ExpiryPurge implements MemberShard.Task {
                 return List.of();
             }
             try (ShardConnection connection = pool.connect()) {
-                return table.ends().expired(connection.jdbc(), owned, skipped, ROWS_EACH_STEP);
+                Waiting before = waiting;
+                waiting = awaited.waiting();
+                if (!waiting.ages().keySet().containsAll(before.ages().keySet())) {
+                    position = Position.FIRST; // The rows that no longer wait are the oldest.
+                }
+                long begin = System.nanoTime();
+                List<ExpiredKey> found =
+                        table.ends().expired(connection.jdbc(), owned, waiting, position, ROWS_EACH_STEP);
+                lastSearchNanos = System.nanoTime() - begin;
+                return found;
             }
         }
 

@@ -5,6 +5,7 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.node.MemberMaps;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import io.throughline.mapstore.row.Lifetime;
 import java.util.List;
@@ -16,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class RowEnds {
 
     private final NodeEngineImpl engine;
+    private final MemberMaps maps;
 
     RowEnds(MemberInternals member) {
+        this.maps = new MemberMaps(member);
         this.engine = member.engine();
     }
 
@@ -51,6 +54,21 @@ final class RowEnds {
 
     private Data data(Object object) {
         return engine.toData(Serialization.forHazelcast(object));
+    }
+
+    /** Every member learns of a map that a program has opened, and of a listener that is not local to another member. */
+    AwaitedMaps.Stage stageOf(String map) {
+        if (maps.hasExpiryListener(map)) {
+            return AwaitedMaps.Stage.HEARD;
+        }
+        return engine.getProxyService().existsDistributedObject(MapService.SERVICE_NAME, map)
+                ? AwaitedMaps.Stage.OPENED
+                : AwaitedMaps.Stage.UNOPENED;
+    }
+
+    /** Tells whether a map has other settings than those of the entry {@code default}. */
+    boolean isConfigured(String map) {
+        return !engine.getConfig().findMapConfig(map).getName().equals("default");
     }
 
     /** Returns the lifetime that Hazelcast's settings give the entries of a plain map. */

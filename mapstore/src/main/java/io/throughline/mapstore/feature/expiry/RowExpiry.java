@@ -37,6 +37,7 @@ public final class RowExpiry implements Feature {
 
     private final MemberCore core;
     private final RowEnds ends;
+    private final AwaitedMaps awaited;
     private final Map<String, Renewals> renewals = new ConcurrentHashMap<>();
     private final Cache<Object, PlainRecordStore.LoadedLife> loadedLives =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
@@ -44,6 +45,7 @@ public final class RowExpiry implements Feature {
     public RowExpiry(MemberCore core) {
         this.core = core;
         this.ends = new RowEnds(core.member());
+        this.awaited = new AwaitedMaps(ends::stageOf, System::nanoTime);
     }
 
     @Override
@@ -53,7 +55,7 @@ public final class RowExpiry implements Feature {
                 .map(Tables::of)
                 .toList();
         if (!tables.isEmpty()) {
-            shard.add(new ExpiryPurge(shard.pool(), tables, () -> writablePartitions(shard.name()), ends));
+            shard.add(new ExpiryPurge(shard.pool(), tables, () -> writablePartitions(shard.name()), ends, awaited));
         }
         if (tables.stream().anyMatch(table -> table.has(Table.Trait.PLAIN))) {
             shard.add(renewals.computeIfAbsent(
@@ -76,9 +78,11 @@ public final class RowExpiry implements Feature {
 
     @Override
     public MapFeature forMap(MapWiring map) {
-        return map.table().config().rowsExpire()
-                ? new ExpiringMap(map)
-                : new PermanentMap(map.table().config(), new AtomicBoolean());
+        if (!map.table().config().rowsExpire()) {
+            return new PermanentMap(map.table().config(), new AtomicBoolean());
+        }
+        awaited.used(map.table().map());
+        return new ExpiringMap(map);
     }
 
     private CompletableFuture<?> renew(Table table, Object key, int partition) {

@@ -15,6 +15,7 @@ import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -25,7 +26,7 @@ public final class ConfigHooks {
     /** Answers for Hazelcast's two ways to look a map's settings up. */
     public interface Lookup {
 
-        /** For {@code findMapConfig}, whose result Hazelcast copies and creates the map with. */
+        /** For the {@code findMapConfig} of Hazelcast and of Throughline, which create the map with the result. */
         MapConfig find(String map);
 
         /** For {@code getMapConfig}, whose caller may change the result. Hazelcast's answer adds an entry if there is none. */
@@ -34,19 +35,24 @@ public final class ConfigHooks {
 
     private static final String DEFAULT = "default";
 
+    private static final String FIND = "findMapConfig";
+
     private final NodeEngineImpl engine;
 
     public ConfigHooks(MemberInternals member) {
         this.engine = member.engine();
     }
 
-    /** {@code getMapConfigOrNull} and {@code addMapConfig} go on seeing the entries as they were written. */
+    /**
+     * {@code getMapConfigOrNull}, {@code addMapConfig} and an application's {@code findMapConfig} go on seeing the entries as they were
+     * written. Applications copy what they find into the settings of other maps, where our additions would pass for their own.
+     */
     public void replaceLookup(Lookup lookup) throws ReflectiveOperationException {
         proveLookup();
         replaceLookup(engine.getConfig(), lookup);
     }
 
-    /** Checks on a configuration of its own that {@link #isFinding} tells the two calls apart. */
+    /** Checks on a configuration of its own that {@link #finder} tells the two calls apart. */
     private void proveLookup() throws ReflectiveOperationException {
         Config probe = new DynamicConfigurationAwareConfig(new Config(), engine.getProperties());
         replaceLookup(probe, new Lookup() {
@@ -79,19 +85,31 @@ public final class ConfigHooks {
                     if (!kind.equals(ofMaps)) {
                         return hazelcasts.getConfig(name, fallback, kind);
                     }
-                    return isFinding(name, fallback)
-                            ? lookup.find(name)
-                            : lookup.edit(name, () -> (MapConfig) hazelcasts.getConfig(name, fallback, kind));
+                    Supplier<MapConfig> stock = () -> (MapConfig) hazelcasts.getConfig(name, fallback, kind);
+                    return finder(fallback)
+                            .map(caller -> isOfMember(caller) ? lookup.find(name) : stock.get())
+                            .orElseGet(() -> lookup.edit(name, stock));
                 });
     }
 
-    /** {@code getMapConfig} falls back on the name itself, so for the name "default" only the caller tells the two apart. */
-    private static boolean isFinding(String name, String fallback) {
-        return DEFAULT.equals(fallback)
-                && (!name.equals(DEFAULT)
-                        || StackWalker.getInstance()
-                                .walk(frames -> frames.anyMatch(
-                                        frame -> frame.getMethodName().equals("findMapConfig"))));
+    /**
+     * Returns the class that has called {@code findMapConfig}, or nothing for {@code getMapConfig}. That falls back on the name itself,
+     * so for the name "default" only the stack tells the two apart.
+     */
+    private static Optional<String> finder(String fallback) {
+        if (!DEFAULT.equals(fallback)) {
+            return Optional.empty();
+        }
+        return StackWalker.getInstance()
+                .walk(frames -> frames.dropWhile(frame -> !frame.getMethodName().equals(FIND))
+                        .skip(1)
+                        .findFirst()
+                        .map(StackWalker.StackFrame::getClassName));
+    }
+
+    /** Hazelcast and the application share one {@code Config}, so only the caller's package tells them apart. */
+    private static boolean isOfMember(String caller) {
+        return caller.startsWith("com.hazelcast.") || caller.startsWith("io.throughline.mapstore.");
     }
 
     /** Calls a listener when this member has got a new entry for maps, and before {@code addMapConfig} returns. */

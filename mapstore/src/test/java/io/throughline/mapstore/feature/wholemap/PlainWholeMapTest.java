@@ -284,7 +284,7 @@ class PlainWholeMapTest {
 
     @Test
     void addMapConfig_counts_although_the_purge_has_used_the_map_before() {
-        insert("app", "key", ", map, expires_at", ", 'app-late', now()");
+        insert("app", "key", ", map, expires_at", ", 'app-late', now() - interval '8 days'");
         soon().until(() -> grid.database().sum("SELECT count(value) FROM app.entries WHERE map = 'app-late'") == 0);
 
         client.getConfig().addMapConfig(new MapConfig("app-late").setTimeToLiveSeconds(3_600));

@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -91,7 +92,7 @@ class PlainStatementsTest {
 
     private static void maintain(Table table, Connection connection) throws SQLException {
         RowAddress row = RowAddress.of(Verb.PUT, table, "1", 1, "shard-1");
-        table.lifetimes().complete(connection, List.of(1), map -> new Lifetime(0, 3_600_000));
+        table.lifetimes().complete(connection, List.of(1), Set.of(), map -> new Lifetime(0, 3_600_000));
         table.lifetimes().renew(connection, List.of(row));
         Sql expire = Sql.of("SET LOCAL throughline.may_write = 'true'")
                 .then(table.ends().expire(List.of(new RowWrite(row, null, null))));
