@@ -14,10 +14,13 @@ NONE = """
 SELECT count(*) FROM pg_class AS entries
 WHERE oid = (SELECT to_regclass(%(table)s)) AND relkind = 'r' AND NOT (relispartition OR relhasrules OR relrowsecurity)
   AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = entries.oid AND tgfoid IS DISTINCT FROM to_regproc('throughline.watch_move'))
-  AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = entries.oid AND NOT indisprimary)
+  AND NOT EXISTS (
+    SELECT FROM pg_index WHERE indrelid = entries.oid AND NOT indisprimary
+      AND (SELECT relname FROM pg_class WHERE oid = indexrelid) NOT IN ('entries_expires_at', 'entries_without_lifetime'))
   AND NOT EXISTS (
     SELECT FROM pg_constraint WHERE conrelid = entries.oid AND contype = 'c' AND (conkey <@ ARRAY(
-      SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE)
+      SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE
+      AND conname NOT IN ('writer_needs_entry_ttl_row', 'writer_needs_semantics_plain'))
   AND NOT EXISTS (
     SELECT FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
     WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (

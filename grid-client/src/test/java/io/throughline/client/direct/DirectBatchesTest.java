@@ -252,6 +252,23 @@ class DirectBatchesTest {
                 .isEqualTo("1 in 1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"codes", "plain"})
+    void the_one_row_version_of_a_key_has_the_last_time_to_live(String name) {
+        DirectMap map = client.map(name, String.class);
+        String key = keys(1).get(0);
+
+        assertApplied(putTogether(
+                map, List.of(map.put(key, "a", Duration.ofDays(1)), map.put(key, "b", Duration.ofHours(1)))));
+
+        assertThat(
+                        rowsAndCommits(
+                                name + ".entries",
+                                among(List.of(key))
+                                        + " AND value = 'b' AND cardinality(attempts) = 2 AND expires_at < now() + interval '2 hours'"))
+                .isEqualTo("1 in 1");
+    }
+
     @Test
     void a_trigger_sees_every_value_of_a_key_in_order() {
         DirectMap watched = client.map("watched", String.class);

@@ -18,6 +18,11 @@ public record Expiry(Change change, long ttlMillis, long maxIdleMillis) {
     public static final Expiry KEPT = new Expiry(Change.KEPT, TimeToLive.NONE);
     public static final Expiry REACHED = new Expiry(Change.REACHED, TimeToLive.NONE);
 
+    /** Returns a write of the same times that is {@link Change#UNHEARD}. */
+    public Expiry unheard() {
+        return new Expiry(Change.UNHEARD, ttlMillis, maxIdleMillis);
+    }
+
     /** Which of the value and the end are written. */
     public enum Change {
         /** The write replaces both the value and the end. */

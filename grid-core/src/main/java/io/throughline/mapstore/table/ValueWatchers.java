@@ -9,16 +9,20 @@ public final class ValueWatchers {
     /**
      * The query reads only catalogs, so it waits for no lock on the table. Foreign keys work by triggers. An index or a generated column can
      * refuse a value as a constraint does. Of the plugins for logical decoding, only pgoutput goes by publications. The column of
-     * {@code value-format: any} is a domain.
+     * {@code value-format: any} is a domain. The indexes and constraints that are named here are those of {@code sql/expiry}, which accept
+     * all writes of a member or none.
      */
     private static final String NONE = """
             SELECT count(*) FROM pg_class AS entries
             WHERE oid = (SELECT to_regclass(?)) AND relkind = 'r' AND NOT (relispartition OR relhasrules OR relrowsecurity)
               AND %s
-              AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = entries.oid AND NOT indisprimary)
+              AND NOT EXISTS (
+                SELECT FROM pg_index WHERE indrelid = entries.oid AND NOT indisprimary
+                  AND (SELECT relname FROM pg_class WHERE oid = indexrelid) NOT IN ('entries_expires_at', 'entries_without_lifetime'))
               AND NOT EXISTS (
                 SELECT FROM pg_constraint WHERE conrelid = entries.oid AND contype = 'c' AND (conkey <@ ARRAY(
-                  SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE)
+                  SELECT attnum FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('map', 'key', 'partition'))) IS NOT TRUE
+                  AND conname NOT IN ('writer_needs_entry_ttl_row', 'writer_needs_semantics_plain'))
               AND NOT EXISTS (
                 SELECT FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
                 WHERE attrelid = entries.oid AND (attgenerated <> '' OR attname = 'value' AND (

@@ -293,12 +293,18 @@ public final class GridMapStore
     }
 
     /**
-     * Checks a write as a store would, and returns it without sending it.
+     * Checks a write as a store would, and returns it without sending it. Whoever sends it must call {@link #ended}.
      *
-     * @param value null for a delete
+     * @param write has no value for a delete
      */
-    public PendingWrite check(Object key, @Nullable Object value) {
-        return pending(value == null ? Verb.REMOVE : Verb.PUT, key, value, map().partitionOf(key), Fingerprint.ANY);
+    public PendingWrite check(Object key, TimedWrite write) {
+        Verb verb = write.value() == null ? Verb.REMOVE : Verb.PUT;
+        return pending(verb, key, write, map().partitionOf(key), Fingerprint.ANY);
+    }
+
+    /** Tells the map's features that a queued write has an outcome. */
+    public void ended(PendingWrite write) {
+        map().features().forEach(feature -> feature.storeEnded(write));
     }
 
     private PendingWrite pending(Verb verb, Object key, @Nullable Object given, Partition partition, long expected) {
@@ -373,7 +379,7 @@ public final class GridMapStore
             }
             throw refusals().answer(e);
         } finally {
-            map().features().forEach(feature -> feature.storeEnded(write));
+            ended(write);
         }
     }
 

@@ -139,7 +139,7 @@ public final class MapWiring {
         return table().has(Table.Trait.PLAIN)
                         && expiry.change() == Expiry.Change.WITH_VALUE
                         && !maps.hasExpiryListener(table().map())
-                ? new Expiry(Expiry.Change.UNHEARD, expiry.ttlMillis(), expiry.maxIdleMillis())
+                ? expiry.unheard()
                 : expiry;
     }
 

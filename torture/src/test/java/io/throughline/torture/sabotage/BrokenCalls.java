@@ -9,10 +9,10 @@ import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.Refusals;
+import io.throughline.mapstore.store.TimedWrite;
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** What an {@link OtherCall} calls. Each method gets the original receiver first, and the calling object last. Thread-safe. */
 public final class BrokenCalls {
@@ -21,7 +21,7 @@ public final class BrokenCalls {
 
     private BrokenCalls() {}
 
-    public static PendingWrite check(GridMapStore store, Object key, @Nullable Object value, Object row) {
+    public static PendingWrite check(GridMapStore store, Object key, TimedWrite value, Object row) {
         return FIRST_WRITES.computeIfAbsent(row, same -> store.check(key, value));
     }
 

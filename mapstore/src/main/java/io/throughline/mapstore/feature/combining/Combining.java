@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the maps whose queued writes may form a {@link Run}. Thread-safe. */
 public final class Combining implements Feature, MapFeature {
 
-    /** In such tables, a write does more than to replace the value of its row. */
-    private static final Set<Trait> EACH_WRITE_COUNTS =
-            EnumSet.of(Trait.COMPUTED_ROWS, Trait.ROW_ENDS, Trait.OTHER_WRITERS);
+    /** In such tables, a write does more than to replace the value and the end of its row. */
+    private static final Set<Trait> EACH_WRITE_COUNTS = EnumSet.of(Trait.COMPUTED_ROWS, Trait.OTHER_WRITERS);
 
     private final MemberCore core;
     private @Nullable Runs runs;

@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.impl.LockAwareLazyMapEntry;
 import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.map.impl.operation.EntryOperator;
 import com.hazelcast.map.impl.operation.MapOperation;
@@ -26,10 +27,12 @@ import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.UnknownOutcomeException;
 import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.store.Refusals;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -119,7 +122,7 @@ final class QueuedCall {
             if (operation instanceof EntryOperation) {
                 process(state);
             } else if (!isGet(operation)) {
-                write(state.getNewValue());
+                write(state.getNewValue(), records().expiryOf(state.getTtl(), state.getMaxIdle(), false));
             }
         } catch (Throwable thrown) {
             fault = thrown;
@@ -137,13 +140,22 @@ final class QueuedCall {
         state.setEntryOperator(EntryOperator.operator(operation, state.getEntryProcessor()));
         EntryOpSteps.PROCESS.runStep(state);
         processed = state.getOperator();
-        if (processed.getEventType() != null) {
-            write(processed.getEventType() == EntryEventType.REMOVED ? null : processed.extractNewValue());
+        EntryEventType change = processed.getEventType();
+        if (change == EntryEventType.REMOVED) {
+            write(null, Expiry.NONE);
+        } else if (change != null) {
+            LockAwareLazyMapEntry entry = processed.getEntry();
+            boolean keepsEnd = change == EntryEventType.UPDATED && !entry.isChangeExpiryOnUpdate();
+            write(processed.extractNewValue(), records().expiryOf(entry.getNewTtl(), state.getMaxIdle(), keepsEnd));
         }
     }
 
-    private void write(@Nullable Object value) {
-        attempt = row.change(this, value, StoreArguments.of(operation.getMapContainer()), refusals);
+    private GridRecordStore records() {
+        return (GridRecordStore) operation.getRecordStore();
+    }
+
+    private void write(@Nullable Object value, Expiry expiry) {
+        attempt = row.change(this, value, expiry, StoreArguments.of(operation.getMapContainer()), refusals);
         output = row.value();
         writes = true;
     }
@@ -203,12 +215,16 @@ final class QueuedCall {
         return row.isWritten() ? RoutedStep.step(state -> finish(first, state), null) : first;
     }
 
-    /** Nothing waits any more, so all steps run as one, and Hazelcast checks the member's state once. */
+    /**
+     * Nothing waits any more, so all steps run as one, and Hazelcast checks the member's state once. The only load step that a route can
+     * put here waits for a renewal of the row's end, which a row that has just been written does not need.
+     */
     private void finish(Step<?> first, State state) {
         for (IMapOpStep step = (IMapOpStep) first; step != null; step = (IMapOpStep) step.nextStep(state)) {
-            if (((IMapOpStep) RoutedStep.unwrap(step)).isStoreStep()) {
+            IMapOpStep unwrapped = (IMapOpStep) RoutedStep.unwrap(step);
+            if (unwrapped.isStoreStep()) {
                 state.setNewValue(output);
-            } else {
+            } else if (!unwrapped.isLoadStep()) {
                 step.runStep(state);
             }
         }

@@ -34,13 +34,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>The partition thread {@linkplain #decide decides} what each call reads and writes, in order. Memory does not change.
- *   <li>The write lane {@linkplain #commit commits} the last value of each key.
+ *   <li>The write lane {@linkplain #commit commits} the last value of each key, with its lifetime.
  *   <li>Each call takes its turn as usual, with its own change of memory, event, backups and answer, but without a store.
  * </ol>
  *
  * <p><b>Invariant.</b> All calls of a run have arrived before its commit, and none shows anything until after it. So they take effect at the
  * commit, in the order of the queue, and nobody can tell that a value was skipped. The database could tell, which {@code SkipGuard} rules
  * out. No call that the commit covers may load, because the row is already ahead of it.
+ *
+ * <p>No time passes between the calls, so an entry that the first of them finds alive expires for none of them.
  *
  * <p>A resilient client's attempts join too. The row judges the last one, records the last few ids, and tells which deadlines it would have
  * accepted. The other attempts are judged by that in their turns (docs/internals/attempts.md).
@@ -102,7 +104,7 @@ final class Run {
     /** Tells whether the next operation can be decided without a load, and notes the value that it needs from memory. */
     boolean admits(MapOperation operation) {
         State call = operation.createState();
-        if (operation.getRecordStore() != records || !isOrdinary(call)) {
+        if (operation.getRecordStore() != records || !isOrdinary(call) || records.holdsBack(call)) {
             return false;
         }
         Data key = call.getKey();
@@ -111,7 +113,7 @@ final class Run {
         }
         Record<?> record = records.getRecordOrNull(key, false);
         if (rows.size() == MOST_KEYS
-                || (record == null && !(operation instanceof SetOperation))
+                || (record == null && (!(operation instanceof SetOperation) || records.setsLoad()))
                 || !InputCheck.accepts(key, records)) {
             return false;
         }

@@ -10,23 +10,26 @@ import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
+import io.throughline.mapstore.row.Expiry;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.Refusals;
+import io.throughline.mapstore.store.TimedWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a {@link Run}: its latest value, and what became of the write of that value. If the row is neither written nor has a failure,
+ * One key of a {@link Run}: its latest value and lifetime, and what became of the write of that value. If the row is neither written nor has a failure,
  * each of its calls stores for itself.
  */
 final class RunRow {
 
     private final GridMapStore store;
     private final Data key;
+    private final boolean foundAlive;
 
     /** The newest comes first. Either all writes of a row are attempts, or none is. */
     private final List<Attempt> attempts = new ArrayList<>();
@@ -44,6 +47,7 @@ final class RunRow {
     RunRow(GridMapStore store, Data key, @Nullable Data inMemory) {
         this.store = store;
         this.key = key;
+        this.foundAlive = inMemory != null;
         this.value = inMemory;
     }
 
@@ -89,9 +93,10 @@ final class RunRow {
      * @return the attempt, if the value came in an envelope
      */
     @Nullable
-    Attempt change(QueuedCall writer, @Nullable Object given, StoreArguments arguments, Refusals refusals) {
+    Attempt change(
+            QueuedCall writer, @Nullable Object given, Expiry expiry, StoreArguments arguments, Refusals refusals) {
         Object object = given == null ? null : arguments.value(given);
-        PendingWrite checked = store.check(arguments.key(key), object);
+        PendingWrite checked = store.check(arguments.key(key), new TimedWrite(object, forRow(expiry)));
         Attempt attempt = checked.row().attempt();
         if (attempt != null) {
             add(attempt, checked, refusals);
@@ -102,6 +107,16 @@ final class RunRow {
         writes++;
         unsent = true;
         return attempt;
+    }
+
+    /** Returns the expiry of a write that also stands for the earlier ones. */
+    private Expiry forRow(Expiry own) {
+        if (own.change() == Expiry.Change.KEPT) {
+            // The row has not seen the end that an earlier write of the run has set.
+            return write == null ? own : write.row().expiry();
+        }
+        // The calls have replaced a live entry, even if its row reaches the old end before the commit.
+        return foundAlive ? own.unheard() : own;
     }
 
     /** The row could not tell a second copy in the same write from the first. Its client asks the shard instead. */
@@ -151,8 +166,9 @@ final class RunRow {
         if (unsent || failure != null) {
             return;
         }
+        PendingWrite sent = write();
         try {
-            lanes.await(write());
+            lanes.await(sent);
             written = true;
         } catch (BeginAgainException needsSideLane) {
             beginAgain();
@@ -161,6 +177,8 @@ final class RunRow {
             if (failure instanceof UnknownOutcomeException) {
                 evict();
             }
+        } finally {
+            store.ended(sent);
         }
     }
 

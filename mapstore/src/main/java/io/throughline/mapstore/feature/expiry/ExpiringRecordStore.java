@@ -62,6 +62,16 @@ class ExpiringRecordStore extends GridRecordStore {
         return new TimedWrite(value, expiry(Expiry.Change.WITH_VALUE, ttl, Record.UNSET));
     }
 
+    @Override
+    public Expiry expiryOf(long ttl, long maxIdle, boolean keepsEnd) {
+        return expiry(Expiry.Change.WITH_VALUE, keepsEnd ? KEPT : ttl, maxIdle);
+    }
+
+    @Override
+    public boolean holdsBack(State call) {
+        return ExpiryRoute.hasMaxIdle(call);
+    }
+
     Expiry expiry(Expiry.Change change, long ttl, long maxIdle) {
         Lifetime lifetime = lifetime(ttl, maxIdle);
         return ttl == KEPT ? Expiry.KEPT : new Expiry(change, lifetime.ttlMillis(), lifetime.maxIdleMillis());

@@ -33,7 +33,7 @@ final class ExpiryRoute {
     /** @param usual the route that the operation would take in any other map */
     static @Nullable Route around(@Nullable Route usual, State state) {
 
-        if (TimeToLive.ofHazelcast(state.getMaxIdle()) != TimeToLive.NONE) {
+        if (hasMaxIdle(state)) {
             return step -> RoutedStep.step(ExpiryRoute::refuseMaxIdle, null);
         }
 
@@ -56,6 +56,10 @@ final class ExpiryRoute {
             };
         }
         return usual;
+    }
+
+    static boolean hasMaxIdle(State state) {
+        return TimeToLive.ofHazelcast(state.getMaxIdle()) != TimeToLive.NONE;
     }
 
     private static void refuseMaxIdle(State state) {

@@ -75,6 +75,11 @@ final class PlainRecordStore extends ExpiringRecordStore {
     }
 
     @Override
+    public boolean holdsBack(State call) {
+        return RenewalWait.of(call) != null;
+    }
+
+    @Override
     Lifetime lifetime(long ttl, long maxIdle) {
         return ttl < 0 && maxIdle < 0 ? ofMap : new Lifetime(ttl, maxIdle).or(ofMap);
     }
@@ -164,8 +169,9 @@ final class PlainRecordStore extends ExpiringRecordStore {
         return due;
     }
 
-    /** Tells whether a listener or a query cache could tell an added entry from an updated one. Near Caches listen too, but cannot. */
-    boolean hasWriteListeners() {
+    /** A set loads if a listener or a query cache could tell an added entry from an updated one. Near Caches listen too, but cannot. */
+    @Override
+    public boolean setsLoad() {
         for (EventRegistration listener : eventService.getRegistrations(MapService.SERVICE_NAME, name)) {
             if (!(listener.getFilter() instanceof EventListenerFilter filter)
                     || filter.eval(EntryEventType.ADDED.getType()

@@ -60,7 +60,7 @@ final class PlainRoute {
     private static @Nullable Route of(State state) {
         MapOperation operation = state.getOperation();
         if (operation instanceof SetOperation || operation instanceof TxnSetOperation) {
-            return records(state).hasWriteListeners() ? withOldValue(state) : null;
+            return records(state).setsLoad() ? withOldValue(state) : null;
         }
         if (operation instanceof EvictOperation) {
             // An application's evict is another operation (PlainOperations).

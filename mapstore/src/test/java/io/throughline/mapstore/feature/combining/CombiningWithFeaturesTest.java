@@ -1,16 +1,22 @@
 package io.throughline.mapstore.feature.combining;
 
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.IndexType;
+import com.hazelcast.config.MapConfig;
 import com.hazelcast.config.NearCacheConfig;
+import com.hazelcast.core.EntryAdapter;
+import com.hazelcast.core.EntryEvent;
+import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.core.Offloadable;
 import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.ExtendedMapEntry;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.operation.PutOperation;
@@ -18,13 +24,21 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import com.hazelcast.transaction.TransactionalMap;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.client.direct.DirectGrid;
+import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.attempt.Attempt;
+import io.throughline.mapstore.attempt.AttemptEnvelope;
+import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,12 +46,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -47,7 +63,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Combined writes meet the other formats and features of a map. */
 @ExtendWith(SharedShards.class)
@@ -58,6 +76,8 @@ class CombiningWithFeaturesTest {
               objects: {key-format: any, value-format: any}
               "app-*": {key-format: long, value-format: any, schema: app, refresh-ahead: 0.5}
               tokens: {key-format: uuid, value-format: binary}
+              codes: {value-format: text, entry-ttl: row}
+              "plain-*": {value-format: text, semantics: plain, schema: plain}
             write: {timeout: 60s}
             """;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -96,15 +116,21 @@ class CombiningWithFeaturesTest {
         }
     }
 
+    private GridConfig config;
     private EmbeddedGrid grid;
     private HazelcastInstance member;
     private HazelcastInstance client;
 
     @BeforeAll
     void start(GridDatabase database) {
-        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS);
+        grid = EmbeddedGrid.start(
+                database,
+                1,
+                yaml -> yaml + MAPS,
+                settings -> settings.addMapConfig(new MapConfig("plain-timed").setTimeToLiveSeconds(9 * 3_600)));
         member = grid.member(0);
-        client = grid.newClient(config -> config.addNearCacheConfig(new NearCacheConfig("app-watched")));
+        config = Throughline.of(member).orElseThrow().config();
+        client = grid.newClient(settings -> settings.addNearCacheConfig(new NearCacheConfig("app-watched")));
     }
 
     @AfterAll
@@ -377,6 +403,207 @@ class CombiningWithFeaturesTest {
         assertThat(answers(run.subList(2, 4)))
                 .as("the get, and the processor behind it")
                 .isNotEqualTo(List.of("new", "old"));
+    }
+
+    /** The entry has five hours left at first. In the calls, a number gives the hours to live. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            codes       | set; put 2             | 0     | 1 2
+            codes       | put 2; set             | x     | 1 endless
+            codes       | set 2; process         | 0     | 1 endless
+            codes       | set; process 3         | 0     | 1 3
+            codes       | keep; keep             | x,0   | 1 5
+            codes       | process 3; keep; keep  | x,0,1 | 2 3
+            codes       | set 2; remove; keep    | 0,null| 2 endless
+            codes       | set 2; remove          | 0     | absent
+            plain-timed | put 2; set             | x     | 1 9
+            plain-timed | set 2; set 0           | ''    | 1 endless
+            plain-timed | set; idle 3            | ''    | 1 3
+            plain-timed | idle 3; process        | 0     | 1 9
+            plain-timed | idle 3; keep           | 0     | 1 3
+            plain-timed | keep; keep             | x,0   | 1 5
+            plain-timed | process 2; remove; keep| x,0,null | 2 9
+            plain-timed | process 2; remove      | x,0   | absent
+            """)
+    void the_row_and_memory_get_the_value_and_lifetime_that_the_calls_leave(
+            String name, String calls, String oldValues, String entry) {
+        IMap<String, String> map = member.getMap(name);
+        String key = Partitions.newKey(member);
+        awaitCombining(map, key, "x");
+        map.set(key, "x", 5, TimeUnit.HOURS);
+        List<String> each = List.of(calls.split("; ", -1));
+        double before = grid.combinedWrites();
+
+        List<?> answers = answers(queued(
+                map,
+                key,
+                () -> IntStream.range(0, each.size())
+                        .<CompletionStage<?>>mapToObj(index -> send(map, key, each.get(index), "" + index))
+                        .toList()));
+
+        assertThat(answers.stream()
+                        .filter(Objects::nonNull)
+                        .map(String::valueOf)
+                        .collect(joining(",")))
+                .isEqualTo(oldValues);
+        assertThat(grid.combinedWrites() - before).isEqualTo(each.size() - 1);
+        assertThat(row(name, key)).isEqualTo(entry);
+        EntryView<String, String> view = map.getEntryView(key);
+        assertThat(view == null ? "absent" : view.getValue() + " " + hoursUntil(view.getExpirationTime()))
+                .isEqualTo(entry);
+    }
+
+    private static CompletionStage<?> send(IMap<String, String> map, String key, String call, String value) {
+        String[] words = call.split(" ", -1);
+        long hours = words.length == 1 ? -1 : Long.parseLong(words[1]);
+        return switch (words[0]) {
+            case "set" -> map.setAsync(key, value, hours, TimeUnit.HOURS);
+            case "put" -> map.putAsync(key, value, hours, TimeUnit.HOURS);
+            case "idle" -> map.setAsync(key, value, 0, TimeUnit.HOURS, hours, TimeUnit.HOURS);
+            case "remove" -> map.submitToKey(key, entry -> entry.setValue(null));
+            case "keep" ->
+                map.submitToKey(
+                        key,
+                        entry -> String.valueOf(
+                                ((ExtendedMapEntry<String, String>) entry).setValueWithoutChangingExpiryTime(value)));
+            default ->
+                map.submitToKey(
+                        key,
+                        entry -> ((ExtendedMapEntry<String, String>) entry).setValue(value, hours, TimeUnit.HOURS));
+        };
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"codes", "plain-heard"})
+    void an_entry_that_a_run_finds_alive_does_not_expire_between_its_calls(String name) {
+        IMap<String, String> map = member.getMap(name);
+        String key = Partitions.newKey(member);
+        awaitCombining(map, key, "x");
+        List<String> events = eventsOf(map, key);
+
+        List<?> answers = answers(queued(map, key, () -> {
+            List<CompletionStage<?>> calls =
+                    List.of(map.putAsync(key, "a", 1, TimeUnit.MILLISECONDS), map.putAsync(key, "b"));
+            // Memory does not learn of this, so the row ends between the run's decision and its commit.
+            endRow(name, key);
+            return calls;
+        }));
+
+        assertThat(answers).isEqualTo(List.of("x", "a"));
+        assertThat(row(name, key)).isEqualTo("b endless");
+        await().atMost(PATIENCE).until(() -> events.contains("UPDATED a>b"));
+        assertThat(events).containsExactly("UPDATED x>a", "UPDATED a>b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            codes       | true  | EXPIRED x>null,ADDED null>a,UPDATED a>b,UPDATED b>c
+            plain-heard | true  | EXPIRED x>null,ADDED null>a,UPDATED a>b,UPDATED b>c
+            plain-heard | false | UPDATED x>a,UPDATED a>b,UPDATED b>c
+            """)
+    void listeners_hear_what_became_of_a_row_that_was_not_in_memory(String name, boolean ended, String expected) {
+        IMap<String, String> map = member.getMap(name);
+        String key = Partitions.newKey(member);
+        awaitCombining(map, key, "x");
+        Evictor.of(member).evict(name, key).join();
+        List<String> events = eventsOf(map, key);
+        double before = grid.combinedWrites();
+
+        answers(queued(map, Partitions.neighbourOf(member, key), () -> {
+            List<CompletionStage<?>> calls =
+                    List.of(map.setAsync(key, "a"), map.setAsync(key, "b"), map.setAsync(key, "c"));
+            if (ended) {
+                endRow(name, key);
+            }
+            return calls;
+        }));
+
+        assertThat(grid.combinedWrites()).isGreaterThan(before);
+        await().atMost(PATIENCE).until(() -> events.contains("UPDATED b>c"));
+        assertThat(String.join(",", events)).isEqualTo(expected);
+    }
+
+    @Test
+    void a_max_idle_time_is_refused_among_combined_writes_unless_the_map_is_plain() {
+        IMap<String, String> map = member.getMap("codes");
+        String key = Partitions.newKey(member);
+        awaitCombining(map, key, "x");
+
+        List<CompletionStage<?>> calls = queued(
+                map,
+                key,
+                () -> List.of(send(map, key, "set", "a"), send(map, key, "set 2", "b"), send(map, key, "idle 3", "c")));
+
+        assertThat(calls.get(2))
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("[REFUSED EXPIRY_UNSUPPORTED]");
+        assertThat(row("codes", key)).isEqualTo("b 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"codes", "plain-timed"})
+    void resilient_puts_share_a_commit_that_has_the_last_time_to_live(String name) {
+        IMap<String, String> map = client.getMap(name);
+        String key = Partitions.newKey(member);
+        awaitCombining(map, key, "x");
+        double before = grid.combinedWrites();
+
+        try (DirectGrid direct = DirectGrid.open(config, new SimpleMeterRegistry())) {
+            answers(queued(map, key, () -> {
+                List<CompletionStage<?>> calls = new ArrayList<>();
+                for (int hours = 1; hours <= 3; hours++) {
+                    String value = "v" + hours;
+                    Attempt attempt = direct.map(name, String.class)
+                            .put(key, value)
+                            .attempt(PATIENCE)
+                            .attempt();
+                    calls.add(client.getMap(name)
+                            .setAsync(key, new AttemptEnvelope(attempt, value), hours, TimeUnit.HOURS));
+                }
+                // A run overwrites only the attempts that have waited for a while.
+                map.isLocked(key);
+                await().pollDelay(Duration.ofMillis(200)).until(() -> true);
+                return calls;
+            }));
+        }
+
+        assertThat(grid.combinedWrites() - before).isEqualTo(2);
+        assertThat(row(name, key)).isEqualTo("v3 3");
+    }
+
+    private static String table(String map) {
+        return map.replaceFirst("-.*", "") + ".entries";
+    }
+
+    private void endRow(String map, String key) {
+        grid.database().execute(SHARD, "UPDATE " + table(map) + " SET expires_at = now() WHERE key = '" + key + "'");
+    }
+
+    /** Returns a row's value and the hours that it has left. */
+    private String row(String map, String key) {
+        String sql =
+                "SELECT value || ' ' || coalesce(round(extract(epoch FROM expires_at - now()) / 3600)::text, 'endless') FROM "
+                        + table(map) + " WHERE value IS NOT NULL AND key = '" + key + "'";
+        return grid.database().query(SHARD, sql).stream().findAny().orElse("absent");
+    }
+
+    private static String hoursUntil(long end) {
+        return end == Long.MAX_VALUE ? "endless" : "" + Math.round((end - System.currentTimeMillis()) / 3.6e6);
+    }
+
+    private static List<String> eventsOf(IMap<String, String> map, String key) {
+        List<String> heard = new CopyOnWriteArrayList<>();
+        map.addEntryListener(
+                new EntryAdapter<String, String>() {
+                    @Override
+                    public void onEntryEvent(EntryEvent<String, String> event) {
+                        heard.add(event.getEventType() + " " + event.getOldValue() + ">" + event.getValue());
+                    }
+                },
+                key,
+                true);
+        return heard;
     }
 
     /** A member combines only after it has looked for the table's triggers. */

@@ -25,6 +25,7 @@ import com.hazelcast.wan.impl.CallerProvenance;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.row.Expiry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -258,6 +259,25 @@ public class GridRecordStore extends DefaultRecordStore {
     /** Returns what the map's store is given for a value that is written with this time to live. */
     protected Object forStore(Object value, long ttl) {
         return value;
+    }
+
+    /**
+     * Returns what a write with these times does to the end of its row.
+     *
+     * @param keepsEnd whether an entry processor has changed an existing entry by {@code setValueWithoutChangingExpiryTime}
+     */
+    public Expiry expiryOf(long ttl, long maxIdle, boolean keepsEnd) {
+        return Expiry.NONE;
+    }
+
+    /** Tells whether {@link #route} would refuse this call or make it wait, so that no {@link Shortcut} may store for it. */
+    public boolean holdsBack(State call) {
+        return false;
+    }
+
+    /** Tells whether {@link #route} makes a set load an entry that is not in memory. */
+    public boolean setsLoad() {
+        return false;
     }
 
     /** Called with the end of a row that has just been read. By default, rows have no end. */
