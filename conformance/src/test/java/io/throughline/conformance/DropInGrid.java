@@ -1,6 +1,9 @@
 package io.throughline.conformance;
 
 import com.hazelcast.config.Config;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.TemporaryFolder;
@@ -32,6 +35,7 @@ final class DropInGrid implements AutoCloseable {
 
     private final Path folder = TemporaryFolder.create("throughline-conformance-");
     private final LocalShards shards = LocalShards.start(LocalShardsConfig.in(folder));
+    private final MeterRegistry meters = new SimpleMeterRegistry();
     private final Cluster cluster;
 
     DropInGrid() throws IOException {
@@ -55,7 +59,7 @@ final class DropInGrid implements AutoCloseable {
         Path file = Files.writeString(folder.resolve("throughline.yaml"), yaml + FOR_TESTS + more);
         cluster = new Cluster(DropInGrid::settings, config -> {
             change.accept(config);
-            return Throughline.open(file).join(config);
+            return Throughline.open(file, meters).join(config);
         });
     }
 
@@ -65,6 +69,13 @@ final class DropInGrid implements AutoCloseable {
 
     LocalShards shards() {
         return shards;
+    }
+
+    /** Returns how many writes so far were covered by the store of another call. */
+    double combinedWrites() {
+        return meters.find("throughline.stores.combined").counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
     }
 
     Cluster cluster() {

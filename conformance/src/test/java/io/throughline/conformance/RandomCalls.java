@@ -99,8 +99,7 @@ final class RandomCalls {
         }
     }
 
-    private record Append(Values values)
-            implements EntryProcessor<Object, Object, String>, BiFunction<Object, Object, Object> {
+    record Append(Values values) implements EntryProcessor<Object, Object, String>, BiFunction<Object, Object, Object> {
         @Override
         public String process(Map.Entry<Object, Object> entry) {
             return Values.describe(entry.setValue(apply(entry.getKey(), entry.getValue())));
@@ -112,14 +111,14 @@ final class RandomCalls {
         }
     }
 
-    private record Remove() implements EntryProcessor<Object, Object, String> {
+    record Remove() implements EntryProcessor<Object, Object, String> {
         @Override
         public String process(Map.Entry<Object, Object> entry) {
             return Values.describe(entry.setValue(null));
         }
     }
 
-    private record Read() implements EntryProcessor<Object, Object, String>, ReadOnly {
+    record Read() implements EntryProcessor<Object, Object, String>, ReadOnly {
         @Override
         public String process(Map.Entry<Object, Object> entry) {
             return Values.describe(entry.getValue());

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class Scenario {
 
     private static final int CALLS = 80;
+    private static final int MOST_BURSTS = 100;
     private static final String CACHE = "standing";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -78,6 +79,9 @@ final class Scenario {
                             .forEach(side -> side.map().getQueryCache(CACHE, Predicates.alwaysTrue(), true));
                 }
                 compareAnswers();
+                if (setup.combinesLifetimes()) {
+                    compareBursts();
+                }
                 compareRows();
                 if (hasQueryCache()) {
                     compareQueryCaches();
@@ -111,6 +115,19 @@ final class Scenario {
             }
             RandomCalls.Call<HazelcastInstance> call = noted(calls.next());
             compare("answers to " + call.text(), call.answerOf(stock.hazelcast()), call.answerOf(grid.hazelcast()));
+        }
+    }
+
+    /** Each key gets a burst. A member combines only after it has looked for a table's triggers, so it may take more than that. */
+    private void compareBursts() {
+        double before = servers.combinedWrites();
+        for (int sent = 0; sent < keys.size() || servers.combinedWrites() == before; sent++) {
+            if (sent == MOST_BURSTS) {
+                throw new AssertionError("No writes have shared a commit.");
+            }
+            Burst burst = new Burst(random, setup, keys.get(sent % keys.size()));
+            RandomCalls.Call<IMap<Object, Object>> queued = noted(burst.queued());
+            compare("answers to " + queued.text(), burst.oneByOne().answerOf(stock.map()), queued.answerOf(grid.map()));
         }
     }
 

@@ -175,6 +175,11 @@ record Setup(
         return table.schema() + "-" + memory + "-" + times + "-";
     }
 
+    /** Tells whether the queued writes of a key share commits, and have lifetimes. */
+    boolean combinesLifetimes() {
+        return table.rowsExpire() && interceptor == Interceptor.NONE && memory != Memory.OBJECT;
+    }
+
     String mapName(long seed) {
         return prefix(table, memory, times) + seed;
     }

@@ -5,7 +5,6 @@ import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
-import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Request;
 import io.throughline.torture.workload.Hands;
@@ -85,7 +84,8 @@ final class Worker implements Runnable {
         Workload workload = job.workloads().get(random.nextInt(job.workloads().size()));
         int slot = random.nextInt(Workload.SLOTS / THREADS) * THREADS + thread;
         String key = workload.key(slot, clock.now(), job.ttl(), random, () -> fresh(client));
-        boolean readsBackups = job.readsBackups() && workload.isGrouped() && workload.map() != MapName.HOT;
+        boolean readsBackups =
+                job.readsBackups() && workload.isGrouped() && !workload.map().hasHotKeys();
         Hands hands = new Hands() {
             @Override
             public List<Operation> perform(Request request) {

@@ -54,17 +54,19 @@ final class EndedValues {
                 .filter(copy -> copy.value() != null
                         && !history.ends().of(State.of(copy.value())).mayBeAt(copy.end()))
                 .findFirst()
-                .map(copy -> wrongEnd(history, copy));
+                .map(copy -> wrongEnd(
+                        history.key(),
+                        copy,
+                        writer(history, State.of(copy.value())).toList()));
     }
 
-    private static Finding wrongEnd(KeyHistory history, StoredValue copy) {
+    static Finding wrongEnd(String key, StoredValue copy, List<Operation> shown) {
         String end = copy.end() == StoredValue.NO_END
                 ? "never ends"
                 : String.format(Locale.ROOT, "ends at %.3f s", copy.end() / 1e9);
         String sentence = "On %s the row of key %s with %s %s, which is not what its write asked for."
-                .formatted(copy.copy(), history.key(), Wording.value(copy.value()), end);
-        List<Operation> shown = writer(history, State.of(copy.value())).toList();
-        return Finding.stored(Kind.WRONG_END, history.key(), sentence, shown, List.of(copy));
+                .formatted(copy.copy(), key, Wording.value(copy.value()), end);
+        return Finding.stored(Kind.WRONG_END, key, sentence, shown, List.of(copy));
     }
 
     private static Stream<Operation> writer(KeyHistory history, State value) {

@@ -20,8 +20,9 @@ record HotHistory(String key, List<Operation> operations, List<StoredValue> stor
 
     KeyResult check() {
         boolean counter = operations.stream().anyMatch(operation -> operation.action() instanceof Action.Increment);
-        Optional<Finding> finding =
-                difference().or(() -> counter ? new HotCounter(this).violation() : new HotRegister(this).violation());
+        Optional<Finding> finding = difference()
+                .or(() -> counter ? new HotCounter(this).violation() : new HotRegister(this).violation())
+                .or(this::wrongEnd);
         return new KeyResult(
                 key,
                 finding.isEmpty() ? Verdict.GOOD : Verdict.VIOLATED,
@@ -39,6 +40,15 @@ record HotHistory(String key, List<Operation> operations, List<StoredValue> stor
                         List.of(),
                         stored))
                 : Optional.empty();
+    }
+
+    private Optional<Finding> wrongEnd() {
+        Ends ends = new Ends(operations);
+        return stored.stream()
+                .filter(copy ->
+                        copy.value() != null && !ends.of(State.of(copy.value())).mayBeAt(copy.end()))
+                .findFirst()
+                .map(copy -> EndedValues.wrongEnd(key, copy, List.of()));
     }
 
     /** The operations that returned a value. The final row is among them, as a get after everything else. */

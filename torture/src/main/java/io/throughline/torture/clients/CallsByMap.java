@@ -15,6 +15,7 @@ public record CallsByMap(
         GridCalls masked,
         GridCalls plain,
         GridCalls hot,
+        GridCalls hotPlain,
         Supplier<GridCalls> destroyed)
         implements GridCalls {
 
@@ -31,6 +32,7 @@ public record CallsByMap(
                 open.apply(MapName.MASKED.text(), values),
                 open.apply(MapName.PLAIN.text(), values),
                 open.apply(MapName.HOT.text(), values),
+                open.apply(MapName.HOT_PLAIN.text(), values),
                 () -> open.apply(MapName.DESTROYED.text(), values));
     }
 
@@ -48,6 +50,7 @@ public record CallsByMap(
             case MASKED -> masked;
             case PLAIN -> plain;
             case HOT -> hot;
+            case HOT_PLAIN -> hotPlain;
             case DESTROYED -> destroyed.get();
         };
     }

@@ -108,7 +108,13 @@ public final class MapCalls implements GridCalls {
         if (asked instanceof Action.Get) {
             return awaiting(request, map.getAsync(key), seen -> new Action.Get(ValueTexts.text(seen)));
         } else if (asked instanceof Action.Put put) {
-            return awaiting(request, map.setAsync(key, values.value(put.value())), nothing -> put);
+            Object value = values.value(put.value());
+            return awaiting(
+                    request,
+                    put.ttlMillis() == Action.PERMANENT
+                            ? map.setAsync(key, value)
+                            : map.setAsync(key, value, put.ttlMillis(), TimeUnit.MILLISECONDS),
+                    nothing -> put);
         } else if (asked instanceof Action.Swap swap) {
             return awaiting(
                     request,

@@ -141,7 +141,7 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
             Map<String, Optional<String>> values,
             BiConsumer<String, Instant> ends)
             throws SQLException {
-        String endColumn = map == MapName.TIMED ? "expires_at" : "NULL::timestamptz";
+        String endColumn = map == MapName.TIMED || map == MapName.HOT_PLAIN ? "expires_at" : "NULL::timestamptz";
         String table = map == MapName.ORDERS ? OrdersTable.ENTRIES : map.text() + ".entries";
         String served = map != MapName.ORDERS && RoutesTable.read(connection).isPresent() ? SERVED : "true";
         Object after = null;

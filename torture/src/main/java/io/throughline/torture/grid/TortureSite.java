@@ -33,6 +33,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
               masked: {%1$s%5$s}
               plain: {%1$s, semantics: plain}
               hot: {%1$s}
+              hot_plain: {%1$s, semantics: plain}
               destroyed: {%1$s%5$s}
               "cart*": {%1$s, schema: carts%5$s}
             read: {from: %2$s}

@@ -20,12 +20,14 @@ public enum MapName {
     PLAIN,
     /** Never has a trigger or a Near Cache, so that its queued writes are combined in every run. */
     HOT,
+    /** Is like {@link #HOT}, but has {@code semantics: plain}. */
+    HOT_PLAIN,
     /** Is destroyed again and again while it is in use. */
     DESTROYED;
 
     /** The maps that can have a Near Cache for a whole run. {@code destroy} would replace it. */
     public static Set<MapName> nearCached() {
-        return EnumSet.complementOf(EnumSet.of(HOT, DESTROYED));
+        return EnumSet.complementOf(EnumSet.of(HOT, HOT_PLAIN, DESTROYED));
     }
 
     /** The name of the map. A map with a table of ours has it in the schema of that name. */
@@ -33,7 +35,11 @@ public enum MapName {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether this name in the history is that of a key of {@link #HOT}. */
+    public boolean hasHotKeys() {
+        return this == HOT || this == HOT_PLAIN;
+    }
+
+    /** Whether this name in the history is that of a key of {@link #HOT} or {@link #HOT_PLAIN}. */
     public static boolean isHot(String key) {
         return key.startsWith(HOT.text() + "-");
     }

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The keys of the map {@link MapName#HOT}, and the calls on them. Memory hides a wrong row until the entry leaves it, and the next write
+ * The keys of the two maps with hot keys, and the calls on them. Memory hides a wrong row until the entry leaves it, and the next write
  * repairs that row. So keys are hot for only two seconds, are sometimes evicted, and are visited again after they have expired.
  */
 final class HotKeys {
@@ -32,6 +33,10 @@ final class HotKeys {
         return prefix + "-" + (generation * GROUPS + (random.nextBoolean() ? 0 : random.nextInt(GROUPS)));
     }
 
+    private static MapName mapOf(String group) {
+        return group.startsWith(Workload.HOT_PLAIN_REGISTER.prefix()) ? MapName.HOT_PLAIN : MapName.HOT;
+    }
+
     /** Returns two keys of one partition, and a third of another. */
     private static List<String> keys(String group) {
         List<String> keys = KeyGroups.keys(group, 2);
@@ -47,8 +52,17 @@ final class HotKeys {
                     hands,
                     group,
                     random,
-                    () -> random.nextBoolean() ? new Action.Put(fresh.get()) : new Action.Swap(null, fresh.get()));
+                    () -> random.nextBoolean()
+                            ? new Action.Put(fresh.get(), ttlMillis(group, random))
+                            : new Action.Swap(null, fresh.get()));
         }
+    }
+
+    /** The times outlast every run, because a hot key is never absent. They differ, so that a row's end tells which write has set it. */
+    private static long ttlMillis(String group, Random random) {
+        return mapOf(group) == MapName.HOT_PLAIN && random.nextInt(4) > 0
+                ? TimeUnit.DAYS.toMillis(10 + random.nextInt(100))
+                : Action.PERMANENT;
     }
 
     static void counter(Hands hands, String group, Random random) {
@@ -61,17 +75,19 @@ final class HotKeys {
 
     private static void turn(Hands hands, String group, Random random, Supplier<Action> write) {
         List<String> keys = keys(group);
+        MapName map = mapOf(group);
         int dice = random.nextInt(100);
         if (dice < 10) {
             read(hands, group);
-        } else if (dice < 18) {
+        } else if (dice < 18 && map == MapName.HOT) {
+            // On a plain map, this would delete the entry.
             hands.perform(new Request(Call.EVICT, Map.of(keys.get(0), new Action.Keep())));
         } else {
             List<Request> burst = new ArrayList<>();
             for (int left = 2 + random.nextInt(LONGEST_BURST - 1); left > 0; left--) {
                 String key = keys.get(random.nextInt(3) == 0 ? 0 : random.nextInt(keys.size()));
                 Action action = random.nextInt(5) == 0 ? new Action.Get(null) : write.get();
-                burst.add(new Request(MapName.HOT, Call.PIPELINED, Map.of(key, action)));
+                burst.add(new Request(map, Call.PIPELINED, Map.of(key, action)));
             }
             hands.pipeline(burst);
         }

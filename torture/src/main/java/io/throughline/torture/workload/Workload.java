@@ -32,6 +32,8 @@ public enum Workload {
     /** Resilient clients only read the hot keys, so no write bypasses the cache and nothing excuses an old value. */
     HOT_REGISTER("hot", Circle.ALL, Turn.HOT_REGISTER, MapName.HOT),
     HOT_COUNTER("hot-count", Circle.ALL, Turn.HOT_COUNTER, MapName.HOT),
+    HOT_PLAIN_REGISTER("hot-plain", Circle.ALL, Turn.HOT_REGISTER, MapName.HOT_PLAIN),
+    HOT_PLAIN_COUNTER("hot-plain-count", Circle.ALL, Turn.HOT_COUNTER, MapName.HOT_PLAIN),
     /**
      * One thread of each resilient Java client sends {@link Bursts} to these keys, and all other clients make single calls. The map with the
      * interceptor has none, because its calls wait for a stalled member and would stop the bursts just when puts fall back.
@@ -167,12 +169,12 @@ public enum Workload {
 
     /** Whether a turn works on a {@linkplain KeyGroups group of keys} that all threads of a client share. */
     public boolean isGrouped() {
-        return map == MapName.HOT || GROUPED.contains(turn);
+        return map.hasHotKeys() || GROUPED.contains(turn);
     }
 
     /** Whether this kind of client sends bursts of pipelined calls to these keys. */
     public boolean hasBurstsOf(ClientKind kind) {
-        return (map == MapName.HOT && Circle.CACHE.takes(kind)) || hasOnlyBurstsOf(kind);
+        return (map.hasHotKeys() && Circle.CACHE.takes(kind)) || hasOnlyBurstsOf(kind);
     }
 
     /** Whether only this client's thread for bursts may use these keys, because the checker orders a resilient client's turns on a key. */
@@ -195,7 +197,7 @@ public enum Workload {
             // The slots change their keys at different times, so that a fault always meets some old entries.
             return prefix + "-" + (now + slot * SQL_GENERATION_NANOS / SLOTS) / SQL_GENERATION_NANOS + "-" + slot;
         }
-        if (map == MapName.HOT) {
+        if (map.hasHotKeys()) {
             return HotKeys.group(prefix, now, random);
         }
         if (this == ROUTED) {
@@ -252,7 +254,7 @@ public enum Workload {
             boolean writes = kind == ClientKind.SQL || (Circle.CACHE.takes(kind) && random.nextInt(WRITE_EVERY) == 0);
             return writes ? Turn.WRITE : turn;
         }
-        if (map == MapName.HOT && !hasBurstsOf(kind)) {
+        if (map.hasHotKeys() && !hasBurstsOf(kind)) {
             return Turn.HOT_READ;
         }
         if (this == SHARED_PLAIN && Circle.CACHE.takes(kind) && random.nextInt(EVICT_EVERY) == 0) {

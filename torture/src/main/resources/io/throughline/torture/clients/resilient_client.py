@@ -186,7 +186,7 @@ def main():
         compact_serializers=[KEY_SERIALIZER, *VALUE_SERIALIZERS],
         **({} if password_file == "-" else login(Path(settings), Path(password_file))),
     )
-    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked", "plain", "hot")}
+    maps = {name.upper(): grid.map(name) for name in ("kv", "timed", "orders", "carts", "masked", "plain", "hot", "hot_plain")}
     calls = Calls(maps, int(origin), VALUES[values])
     one_line_at_a_time = threading.Lock()
 

@@ -72,6 +72,20 @@ final class HotHistoriesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"60, GOOD", "30, VIOLATED"})
+    void the_row_must_have_the_end_of_the_write_whose_value_it_has(long seconds, Verdict expected) {
+        List<Operation> puts = List.of(
+                new Operation(1, 1, ClientKind.PLAIN, KEY, new Action.Put("a", 30_000), 0, 5, AnswerKind.OK),
+                new Operation(2, 2, ClientKind.PLAIN, KEY, new Action.Put("b", 60_000), 0, 5, AnswerKind.OK));
+        StoredValue row = new StoredValue("primary", "b", seconds * 1_000_000_000);
+
+        assertThat(new HistoryChecker(Circumstances.calm())
+                        .check(puts, Map.of(KEY, List.of(row)))
+                        .verdict())
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void the_verdicts_are_those_of_trying_every_order(boolean counter) {
         Random random = new Random(1);
