@@ -35,6 +35,10 @@
     <dependency><groupId>org.mybatis</groupId><artifactId>mybatis</artifactId><version>3.5.19</version><scope>test</scope></dependency>
     <dependency><groupId>org.mybatis.caches</groupId><artifactId>mybatis-hazelcast</artifactId><version>1.3.1</version><scope>test</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><version>5.2.3</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>com.hazelcast</groupId><artifactId>hazelcast-sql</artifactId><version>${hazelcast.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- Spring names an older version for some parts of Micrometer. -->
     <dependency>
       <groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>6.2.19</version><scope>test</scope>

@@ -51,7 +51,7 @@ public enum ErrorCode {
     ROW_DAMAGED,
     /** The value is a Compact object whose schema no shard has. */
     SCHEMA_MISSING,
-    /** The call concerns the whole map, and the map has {@code whole-map-calls: refuse}. */
+    /** The call concerns the whole map, and the map has {@code whole-map-calls: refuse}. Or Jet or Hazelcast's SQL would scan its memory. */
     WHOLE_MAP_REFUSED,
     /** The answer to a call on a whole map does not fit into a member's heap. */
     ANSWER_TOO_LARGE,

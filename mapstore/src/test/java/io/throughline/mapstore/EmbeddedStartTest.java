@@ -4,23 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.config.IndexConfig;
-import com.hazelcast.config.IndexType;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.internal.iteration.IndexIterationPointer;
-import com.hazelcast.internal.util.collection.PartitionIdSet;
-import com.hazelcast.jet.Util;
-import com.hazelcast.jet.pipeline.Pipeline;
-import com.hazelcast.jet.pipeline.Sinks;
-import com.hazelcast.jet.pipeline.Sources;
-import com.hazelcast.jet.pipeline.test.TestSources;
-import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.MapFetchIndexOperation;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.settings.ApplicationSettings;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -75,37 +63,6 @@ class EmbeddedStartTest {
                         .getMap("carts")
                         .get(1L))
                 .isEqualTo(new Cart("tea"));
-    }
-
-    @Test
-    void jet_writes_to_a_plain_map_and_is_refused_a_scan_of_its_memory(GridDatabase database) {
-        Config config = application(database);
-        config.getJetConfig().setEnabled(true);
-        HazelcastInstance member = keep(Throughline.newHazelcastInstance(config));
-        Pipeline write = Pipeline.create();
-        write.readFrom(TestSources.items(List.of(Util.entry(1, "tea")))).writeTo(Sinks.map("items"));
-        Pipeline scan = Pipeline.create();
-        scan.readFrom(Sources.map("items")).writeTo(Sinks.noop());
-
-        member.getJet().newJob(write).join();
-
-        assertThat(member.getMap("items").iterator().next().getValue()).isEqualTo("tea");
-        assertThatThrownBy(() -> member.getJet().newJob(scan).join())
-                .hasMessageContaining("cannot scan the stored map items");
-
-        // Hazelcast's SQL sends this operation for a statement that can use an index.
-        member.getMap("items").addIndex(new IndexConfig(IndexType.SORTED, "this").setName("sorted"));
-        var engine = MemberInternals.of(member).engine();
-        var indexScan = new MapFetchIndexOperation(
-                "items",
-                "sorted",
-                new IndexIterationPointer[] {IndexIterationPointer.ALL},
-                new PartitionIdSet(database.config().partitions()),
-                10);
-        assertThatThrownBy(() -> engine.getOperationService()
-                        .invokeOnTarget(MapService.SERVICE_NAME, indexScan, engine.getThisAddress())
-                        .join())
-                .hasMessageContaining("cannot scan the stored map items");
     }
 
     @Test

@@ -27,12 +27,12 @@ import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.hazelcast.hook.StepFields;
 import io.throughline.mapstore.hazelcast.shared.EvictAllOperations;
-import io.throughline.mapstore.hazelcast.shared.MemoryScans;
 import io.throughline.mapstore.hazelcast.shared.PlainOperations;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.HitOperation;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Replaces Hazelcast's get with {@link HitOperation} for the grid's maps, makes their transactions load rows, and gives plain maps their
@@ -43,9 +43,14 @@ final class GridOperations extends MapOperationProviders {
     private final MapOperationProvider ours;
     private final MapOperationProvider others;
 
-    private GridOperations(GridConfig grid, MapServiceContext service, GetCounts counts, boolean directHits) {
+    private GridOperations(
+            GridConfig grid,
+            MapServiceContext service,
+            Consumer<String> beforeScan,
+            GetCounts counts,
+            boolean directHits) {
         this.maps = grid.storedMaps();
-        this.ours = new Ours(service, counts, directHits);
+        this.ours = new Ours(service, beforeScan, counts, directHits);
         this.others = new Others(service.getNodeEngine().getConfig(), grid);
     }
 
@@ -55,13 +60,21 @@ final class GridOperations extends MapOperationProviders {
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    static void putInto(Hooks hooks, NodeEngineImpl engine, GridConfig grid, GetCounts counts, boolean directHits)
+    static void putInto(
+            Hooks hooks,
+            NodeEngineImpl engine,
+            GridConfig grid,
+            Consumer<String> beforeScan,
+            GetCounts counts,
+            boolean directHits)
             throws ReflectiveOperationException {
         StepFields.link();
         Predicate<String> maps = grid.storedMaps();
         MapService service = engine.getService(MapService.SERVICE_NAME);
-        hooks.maps().replaceOperations(new GridOperations(grid, service.getMapServiceContext(), counts, directHits));
-        GridIndexes.putInto(hooks, service.getMapServiceContext(), maps);
+        hooks.maps()
+                .replaceOperations(
+                        new GridOperations(grid, service.getMapServiceContext(), beforeScan, counts, directHits));
+        GridIndexes.putInto(hooks, service.getMapServiceContext(), maps, beforeScan);
         hooks.context()
                 .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);
         TransactionMap.putInto(hooks, engine, maps);
@@ -76,11 +89,13 @@ final class GridOperations extends MapOperationProviders {
     private static final class Ours extends DefaultMapOperationProvider {
 
         private final MapServiceContext service;
+        private final Consumer<String> beforeScan;
         private final GetCounts counts;
         private final boolean directHits;
 
-        Ours(MapServiceContext service, GetCounts counts, boolean directHits) {
+        Ours(MapServiceContext service, Consumer<String> beforeScan, GetCounts counts, boolean directHits) {
             this.service = service;
+            this.beforeScan = beforeScan;
             this.counts = counts;
             this.directHits = directHits;
         }
@@ -122,24 +137,24 @@ final class GridOperations extends MapOperationProviders {
 
         @Override
         public MapOperation createFetchEntriesOperation(String map, IterationPointer[] pointers, int size) {
-            refuseScanOfMemory(map);
+            checkScanOfMemory(map);
             return super.createFetchEntriesOperation(map, pointers, size);
         }
 
         @Override
         public MapOperation createFetchWithQueryOperation(
                 String map, IterationPointer[] pointers, int size, Query query) {
-            refuseScanOfMemory(map);
+            checkScanOfMemory(map);
             return super.createFetchWithQueryOperation(map, pointers, size, query);
         }
 
         /**
-         * Only our tools read a plain map's memory on purpose. They are clients, and Hazelcast makes a client's operation on the partition
-         * thread (5.7.0, {@code AbstractPartitionMessageTask}). Every other caller is refused, such as Jet's map source, which SQL uses.
+         * A client's request comes here only if it is meant for memory, and Hazelcast makes its operation on the partition thread (5.7.0,
+         * {@code AbstractPartitionMessageTask}). Every other caller is checked, such as Jet's map source, which SQL uses.
          */
-        private void refuseScanOfMemory(String map) {
+        private void checkScanOfMemory(String map) {
             if (!HazelcastRuntime.isRunningOnPartitionThread()) {
-                MemoryScans.refuseIfPlain(service.getMapContainer(map));
+                beforeScan.accept(map);
             }
         }
 

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,7 @@ public final class Patches implements AutoCloseable {
     private final PatchStates states;
     private final boolean joinedAlready;
     private volatile MapGets mapGets = new MapGets();
+    private Consumer<String> beforeMemoryScan = map -> {};
     private @Nullable Hooks hooks;
     private @Nullable Executor storePool;
     private volatile boolean hasRecordStores;
@@ -183,6 +185,14 @@ public final class Patches implements AutoCloseable {
         states.failed(failure, patch);
     }
 
+    /**
+     * Sets the check that gets a map's name before Jet, SQL or a member's iterator scans its memory. It may throw. Must be called before
+     * {@link #installCore}.
+     */
+    public void beforeMemoryScans(Consumer<String> check) {
+        beforeMemoryScan = check;
+    }
+
     /** Makes the pool on which stores and loads wait if no lane runs them. All shards get the same one. */
     public synchronized Executor storePool() {
         if (storePool == null) {
@@ -219,7 +229,8 @@ public final class Patches implements AutoCloseable {
         Predicate<String> maps = config.storedMaps();
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
         hasRecordStores = states.install(
-                () -> GridOperations.putInto(hooks(), engine, config, counts, directHits), OF_MAP_OPERATIONS);
+                () -> GridOperations.putInto(hooks(), engine, config, beforeMemoryScan, counts, directHits),
+                OF_MAP_OPERATIONS);
         if (!hasRecordStores) {
             refuseMapsThatNeedPatches(whyMissing(Patch.ROW_EXPIRY));
         }

@@ -74,8 +74,9 @@ public final class ApplicationSettings {
         }
         if (hazelcast.getJetConfig().isEnabled() && Config.class.getResource(SQL_ENGINE) != null) {
             warnings.add(
-                    "Hazelcast's SQL engine is on, and can read a stored map only by key. Other statements are refused."
-                            + " List the maps that you query by SQL under excluded-maps.");
+                    "Hazelcast's SQL engine is on, and cannot scan the rows of a stored map. Such a statement is refused, or"
+                            + " finds only the entries in memory if the map has whole-map-calls: memory. List the maps that you"
+                            + " scan by SQL under excluded-maps.");
         }
         return warnings;
     }

@@ -96,7 +96,9 @@ final class ChangedHazelcastMembers {
     }
 
     private void withOtherFrames() {
-        assertThat(refusal(settings.resolveSibling(PLAIN_MAPS), alone()))
+        Config withJet = alone();
+        withJet.getJetConfig().setEnabled(true);
+        assertThat(refusal(settings.resolveSibling(STORED_CALLS), withJet))
                 .contains("an index scan of Hazelcast's SQL cannot be recognized", RUN_WITHOUT + "=tolerant-indexes ");
 
         // Our record stores do not depend on the frames.

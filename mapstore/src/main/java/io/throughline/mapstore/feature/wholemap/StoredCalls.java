@@ -34,9 +34,7 @@ import io.throughline.mapstore.store.RouteFollower;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.open.MemberTables;
 import io.throughline.mapstore.table.open.Tables;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -44,8 +42,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides by {@code whole-map-calls} who answers a call on a whole map. Hazelcast would ask every member for its partitions. With
@@ -55,15 +51,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoredCalls implements Feature {
 
-    private static final Logger log = LoggerFactory.getLogger(StoredCalls.class);
-
     /** Most of these wait for a shard's scanner or for the owners of keys. */
     private static final int CLIENT_THREADS = 32;
 
     private static final int WAITING_CALLS = 10_000;
-
-    /** The maps of a pattern come and go, so the set of those that were mentioned in the log is emptied at this size. */
-    private static final int MOST_MENTIONED = 10_000;
 
     private final Patches patches;
     private final NodeEngineImpl engine;
@@ -71,11 +62,11 @@ public final class StoredCalls implements Feature {
     private final GridConfig config;
     private final MemberTables memberTables;
     private final Scanners scanners;
+    private final MemoryScans memoryScans;
     private final HeapLimits limits;
     private final AnswerBudget budget;
     private final QueryResultSizeLimiter hazelcastsLimit;
     private final Function<ThroughlineException, HazelcastException> answer;
-    private final Set<String> mentioned = ConcurrentHashMap.newKeySet();
     private final ExecutorService clientThreads;
     private final QueryCacheRepairs repairs;
     private final UnopenedMaps unopened;
@@ -91,6 +82,7 @@ public final class StoredCalls implements Feature {
         this.config = core.config();
         this.memberTables = core.tables();
         this.scanners = new Scanners(config, core.liveRoutes(), new RouteFollower(core)::follow);
+        this.memoryScans = new MemoryScans(config);
         this.limits = core.heapLimits();
         this.budget = new AnswerBudget(limits);
         this.hazelcastsLimit = new QueryResultSizeLimiter(context, engine.getLogger(StoredCalls.class));
@@ -110,7 +102,10 @@ public final class StoredCalls implements Feature {
 
     @Override
     public void install() {
-        if (config.tables().stream().anyMatch(map -> map.wholeMapCalls() != WholeMapCalls.MEMORY)) {
+        patches.beforeMemoryScans(memoryScans::check);
+        boolean memoryIsNotEnough =
+                config.tables().stream().anyMatch(map -> map.wholeMapCalls() != WholeMapCalls.MEMORY);
+        if (memoryIsNotEnough) {
             patches.require(Patch.WHOLE_MAP_CALLS);
         }
         patches.installBeforeJoin(Patch.WHOLE_MAP_CALLS, hooks -> {
@@ -124,7 +119,7 @@ public final class StoredCalls implements Feature {
                 unopened.putInto(hooks);
             }
         });
-        if (hasPlainMaps()) {
+        if (memoryIsNotEnough && engine.getConfig().getJetConfig().isEnabled()) {
             patches.install(Patch.TOLERANT_INDEXES, hooks -> IndexScanProbe.run(context));
         }
     }
@@ -196,16 +191,7 @@ public final class StoredCalls implements Feature {
         if (map.wholeMapCalls() != WholeMapCalls.MEMORY || memberTables.isOutOfService(name)) {
             return false;
         }
-        if (mentioned.size() >= MOST_MENTIONED) {
-            mentioned.clear();
-        }
-        if (mentioned.add(name)) {
-            log.warn(
-                    "A call on all of map {}, such as size, a query or clear, saw only the entries in memory. Set"
-                            + " whole-map-calls: stored in throughline.yaml to let such calls see all rows. This is logged"
-                            + " once for each map",
-                    name);
-        }
+        memoryScans.warnOnce(name);
         return true;
     }
 

@@ -312,7 +312,7 @@ class StoredCallsTest {
     void with_memory_they_miss_rows_and_a_member_says_so_once() {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger(StoredCalls.class);
+        Logger log = (Logger) LoggerFactory.getLogger(MemoryScans.class);
         log.addAppender(lines);
         try {
             IMap<String, String> map = grid.member(0).getMap("cached");

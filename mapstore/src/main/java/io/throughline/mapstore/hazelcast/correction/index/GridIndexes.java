@@ -14,8 +14,8 @@ import com.hazelcast.query.impl.predicates.QueryOptimizer;
 import com.hazelcast.query.impl.predicates.VisitablePredicate;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
-import io.throughline.mapstore.hazelcast.shared.MemoryScans;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -44,16 +44,20 @@ public final class GridIndexes implements QueryOptimizer {
      *
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
-    public static void putInto(Hooks hooks, MapServiceContext context, java.util.function.Predicate<String> maps)
+    public static void putInto(
+            Hooks hooks,
+            MapServiceContext context,
+            java.util.function.Predicate<String> maps,
+            Consumer<String> beforeSqlScan)
             throws ReflectiveOperationException {
         // The optimizer comes first: without it, an index that leaves entries out would give wrong answers.
         hooks.queries().wrapOptimizer(hazelcasts -> new GridIndexes(hazelcasts, context));
-        hooks.queries().wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, context, maps));
+        hooks.queries().wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, maps, beforeSqlScan));
         hooks.maps().wrapEventFilters(new TolerantFilters(context)::like);
     }
 
     private static IndexProvider tolerant(
-            IndexProvider plain, MapServiceContext context, java.util.function.Predicate<String> maps) {
+            IndexProvider plain, java.util.function.Predicate<String> maps, Consumer<String> beforeSqlScan) {
         return (node, config, extractors, serialization, copying, stats, partitions, partition, map) -> maps.test(map)
                 ? new TolerantIndex(
                         node,
@@ -64,7 +68,7 @@ public final class GridIndexes implements QueryOptimizer {
                         stats,
                         partitions,
                         map,
-                        () -> MemoryScans.refuseIfPlain(context.getMapContainer(map)))
+                        () -> beforeSqlScan.accept(map))
                 : plain.createIndex(
                         node, config, extractors, serialization, copying, stats, partitions, partition, map);
     }
