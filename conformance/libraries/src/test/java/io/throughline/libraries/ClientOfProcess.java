@@ -67,6 +67,8 @@ final class ClientOfProcess implements Deployment {
     /** They apply from the next start. */
     void addFurtherJars() throws IOException, URISyntaxException {
         addJarsOf(ONE_CLASS_OF_EACH_FURTHER_JAR);
+        // The member ignores this one with a warning.
+        addJar(Path.of("target", "add-ons", "hazelcast-sql.jar"));
     }
 
     private void addJarsOf(List<Class<?>> types) throws IOException, URISyntaxException {
@@ -76,9 +78,8 @@ final class ClientOfProcess implements Deployment {
         }
     }
 
-    /** Returns the jar's place in member-jars. */
-    Path addJar(Path jar) throws IOException {
-        return Files.copy(jar, site.folder().resolve("member-jars").resolve(jar.getFileName()));
+    private void addJar(Path jar) throws IOException {
+        Files.copy(jar, site.folder().resolve("member-jars").resolve(jar.getFileName()));
     }
 
     HazelcastInstance client() {

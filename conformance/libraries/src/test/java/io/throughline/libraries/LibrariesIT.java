@@ -2,14 +2,12 @@ package io.throughline.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.hibernate.serialization.CacheEntryImpl;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
 import io.throughline.libraries.Application.LibraryFactory;
 import io.throughline.localpostgres.handmade.HandMadeServer;
-import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,16 +141,6 @@ class LibrariesIT {
         map.set("other", new CacheEntryImpl(new Serializable[] {"state"}, "Customer", 1));
 
         assertThat(map.keySet(Predicates.equal("subclass", "Order"))).containsExactly("entry");
-    }
-
-    @Test
-    @Order(7)
-    void a_member_refuses_the_sql_engine_in_member_jars() throws IOException {
-        stopApplications();
-        Path jar = ofProcess.addJar(Path.of("target", "add-ons", "hazelcast-sql.jar"));
-
-        assertThatThrownBy(ofProcess::start)
-                .hasMessageContainingAll(jar.getFileName().toString(), "embed the members");
     }
 
     @AfterAll

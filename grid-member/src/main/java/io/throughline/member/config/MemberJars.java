@@ -1,7 +1,6 @@
 package io.throughline.member.config;
 
 import com.hazelcast.config.SerializationConfig;
-import com.hazelcast.core.Hazelcast;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import java.io.IOException;
@@ -105,29 +104,9 @@ public final class MemberJars {
             if (jar.stream().noneMatch(entry -> entry.getName().endsWith(".class"))) {
                 log.warn("{} contains no classes", file);
             }
-            refuseModuleOfHazelcast(file, jar);
             warnOfHiddenClasses(file, jar);
         } catch (ZipException e) {
             throw refusal(file + " is not a jar, or is damaged (" + e.getMessage() + "). Copy it again, or remove it");
-        }
-    }
-
-    /** The member would ignore all of such a jar. That does no harm if it is a copy of Hazelcast, which came with other dependencies. */
-    private static void refuseModuleOfHazelcast(Path file, JarFile jar) {
-        List<String> classes = jar.stream()
-                .map(JarEntry::getName)
-                .filter(name ->
-                        name.endsWith(".class") && !name.startsWith("META-INF/") && !name.equals("module-info.class"))
-                .map(name -> name.replace('/', '.'))
-                .toList();
-        if (!classes.isEmpty()
-                && !classes.contains(Hazelcast.class.getName() + ".class")
-                && classes.stream()
-                        .allMatch(name -> name.startsWith("com.hazelcast.") && MemberJarsLoader.hides(name))) {
-            throw refusal(
-                    file + " extends the packages of Hazelcast itself, so it works only on Hazelcast's own class path."
-                            + " Remove it from this folder. To use it, embed the members in an application that has it"
-                            + " (docs/guides/embedded.md)");
         }
     }
 

@@ -211,15 +211,6 @@ class MemberJarsTest {
                 + " has the serialization hook Hook, which can't be loaded (java.lang.NoClassDefFoundError: Library)");
     }
 
-    @Test
-    void a_module_of_hazelcast_is_refused_but_a_copy_of_hazelcast_is_not() throws IOException {
-        jar("hazelcast.jar", "com/hazelcast/core/Hazelcast.class");
-        assertThat(MemberJars.load(folder, new SerializationConfig())).isPresent();
-
-        Path module = jar("connector.jar", "com/hazelcast/jet/kafka/KafkaSources.class");
-        assertRefused(module + " extends the packages of Hazelcast itself");
-    }
-
     /** Compiles a hook, and writes a jar with that class alone and its service file. */
     private Path hookJar(String name, String service, String hook, String body) throws IOException {
         int dot = hook.lastIndexOf('.');
