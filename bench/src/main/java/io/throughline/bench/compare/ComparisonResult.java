@@ -118,6 +118,7 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
                 .filter(each -> (each.peer() == Peer.THROUGHLINE
                                 || each.peer() == Peer.RESILIENT
                                 || each.peer() == Peer.OBJECTS
+                                || each.peer() == Peer.PLAIN
                                 || each.peer() == Peer.KEPT
                                 || each.peer() == Peer.NEAR
                                 || each.peer() == Peer.TABLE)

@@ -75,6 +75,7 @@ public record Plan(
                         && !workload.delayed();
             case RESILIENT, BASELINE, OBJECTS -> workload != Workload.COUNTER;
             case THROUGHLINE,
+                    PLAIN,
                     STANDBYS,
                     NEAR,
                     RIGHTS,

@@ -72,9 +72,10 @@ public final class TextTable {
                     .ifPresent(share -> add("Objects under long keys reach %s of the rate of text", brackets(share)));
             outcome.shareOfText(Peer.TABLE, workload, inFlight)
                     .ifPresent(share -> add("Rows of ten columns reach %s of the rate of text", brackets(share)));
+            outcome.shareOfText(Peer.PLAIN, workload, inFlight)
+                    .ifPresent(share -> add("The plain map reaches %s of the rate of kv", brackets(share)));
             outcome.shareOfText(Peer.KEPT, workload, inFlight)
-                    .ifPresent(
-                            share -> add("The map with keep-for reaches %s of the plain map's rate", brackets(share)));
+                    .ifPresent(share -> add("The map with keep-for reaches %s of the rate of kv", brackets(share)));
             for (Peer base : List.of(Peer.THROUGHLINE, Peer.JDBC)) {
                 outcome.share(Peer.NEAR, base, workload, inFlight, Measurement::perSecond)
                         .ifPresent(share ->

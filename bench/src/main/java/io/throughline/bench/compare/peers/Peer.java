@@ -25,6 +25,7 @@ public enum Peer {
     BASELINE("another build of Throughline, whose jars --baseline names", Grid.THROUGHLINE, Access.MAP),
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),
+    PLAIN("Throughline with semantics: plain, as the maps of --drop-in have", Grid.THROUGHLINE, Access.MAP),
     KEPT("Throughline with outside-writes: seen-at-once and keep-for: 6h", Grid.THROUGHLINE, Access.MAP),
     NEAR("Throughline with a Near Cache in the client, which has room for all keys", Grid.THROUGHLINE, Access.MAP),
     RIGHTS("Throughline that checks an ordinary user's rights, without any TLS", Grid.THROUGHLINE, Access.MAP),
@@ -141,7 +142,7 @@ public enum Peer {
     }
 
     private String mapName() {
-        return this == OBJECTS || this == KEPT || this == NEAR || this == RESILIENT || this == DIRECT
+        return this == OBJECTS || this == PLAIN || this == KEPT || this == NEAR || this == RESILIENT || this == DIRECT
                 ? id()
                 : PeerMember.MAP;
     }
