@@ -258,7 +258,6 @@
                     <include>peer/*.jar</include>
                     <include>peers/*/*.jar</include>
                     <include>*-all.jar</include>
-                    <include>bundle/*.jar</include>
                   </includes>
                 </fileset>
               </filesets>

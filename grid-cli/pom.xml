@@ -12,7 +12,7 @@
 
   <properties>
     <!-- These tests stop and start grids on the usual ports, which another module's grid would take meanwhile (.ci/test-modules.py). -->
-    <tests.apart>clients/python torture bench examples/tests docker/tests</tests.apart>
+    <tests.apart>clients/python torture bench examples/tests docker/tests release</tests.apart>
   </properties>
 
   <dependencies>

@@ -126,6 +126,19 @@
               <skip>${tests.scripts.skip}</skip>
             </configuration>
           </execution>
+          <execution>
+            <id>test-application</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${project.basedir}/test-application</executable>
+              <arguments>
+                <argument>${project.version}</argument>
+                <argument>${settings.localRepository}</argument>
+              </arguments>
+              <skip>${tests.scripts.skip}</skip>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -135,8 +135,8 @@ public final class Throughline implements AutoCloseable {
      * @throws StartRefusedException if the shards can't be reached, or don't agree with the file
      */
     public static Throughline open(Path throughlineYaml, MeterRegistry meters) {
-        SharedLibraries.check();
         HazelcastBuild.check();
+        SharedLibraries.check();
         GridConfig config = new GridConfigReader().read(throughlineYaml);
         if (config.migration() != null) {
             SchemaMigration.migrate(config);

@@ -5,31 +5,39 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.StartRefusedException;
 
 /**
- * Refuses an application's SLF4J or Micrometer if it is too old. The JVM would notice a missing method only when it is first called. Each
- * check looks for the newest part that Throughline or a bundled library uses, because a repackaged jar no longer tells its version.
+ * Refuses an application's Hazelcast, SLF4J or Micrometer if it is too old. The JVM would notice a missing method only when it is first
+ * called. Each check looks for something that the oldest accepted version introduced, because a repackaged jar no longer tells its version.
  */
 public final class SharedLibraries {
 
     private SharedLibraries() {}
 
-    /** @throws StartRefusedException if one of them is too old */
+    /**
+     * A member needs more of Hazelcast than a client, and checks that before it calls this.
+     *
+     * @throws StartRefusedException if one of them is too old
+     */
     public static void check() {
-        try {
-            Class.forName("org.slf4j.event.Level");
-        } catch (ClassNotFoundException missing) {
-            throw tooOld("SLF4J", "org.slf4j:slf4j-api", "1.7.15", missing);
-        }
-        try {
-            var unused = MeterRegistry.class.getMethod("remove", Meter.class);
-        } catch (NoSuchMethodException missing) {
-            throw tooOld("Micrometer", "io.micrometer:micrometer-core", "1.1.0", missing);
-        }
+        require(
+                "com.hazelcast:hazelcast",
+                "5.5.0",
+                () -> Class.forName("com.hazelcast.client.config.ClusterRoutingConfig"));
+        require("org.slf4j:slf4j-api", "1.7.15", () -> Class.forName("org.slf4j.event.Level"));
+        require("io.micrometer:micrometer-core", "1.1.0", () -> MeterRegistry.class.getMethod("remove", Meter.class));
     }
 
-    private static StartRefusedException tooOld(String library, String artifact, String oldest, Exception missing) {
-        return new StartRefusedException(
-                "The " + library + " on the class path is too old: Throughline needs " + oldest
-                        + " or newer. Name a newer version of " + artifact + " in your build",
-                missing);
+    private interface Lookup {
+        Object find() throws ReflectiveOperationException;
+    }
+
+    private static void require(String artifact, String oldest, Lookup introduced) {
+        try {
+            var unused = introduced.find();
+        } catch (ReflectiveOperationException missing) {
+            throw new StartRefusedException(
+                    "The " + artifact + " on the class path is too old: Throughline needs " + oldest
+                            + " or newer. Name a newer version in your build, where it overrides what other libraries bring",
+                    missing);
+        }
     }
 }

@@ -1,0 +1,21 @@
+package db.callback;
+
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+
+/** Flyway finds this by its package. */
+public final class Report extends BaseCallback {
+
+    static {
+        System.out.println("> The callback is loaded.");
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+        if (event == Event.AFTER_MIGRATE) {
+            System.out.println(
+                    "> The callback runs in " + context.getConfiguration().getDefaultSchema() + ".");
+        }
+    }
+}
