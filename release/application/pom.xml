@@ -20,7 +20,7 @@
     <!-- Flyway brings Jackson 2.15. -->
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>9.22.3</version></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>5.0.1</version></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.6.2</version></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.4</version></dependency>
   </dependencies>
 
   <profiles>
