@@ -90,6 +90,7 @@ hazelcast:
         prefix:
           - com.hazelcast.jet.
           - com.hazelcast.shaded.
+          - io.throughline.shaded.
           - java.lang.invoke.
           - java.lang.reflect.
           - java.util.logging.

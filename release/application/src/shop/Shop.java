@@ -7,6 +7,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import db.callback.Report;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.ResilientGrid;
@@ -75,7 +76,12 @@ public final class Shop {
         try (HikariDataSource pool = new HikariDataSource(new HikariConfig());
                 Connection connection = pool.getConnection()) {
             connection.unwrap(PGConnection.class);
-            Flyway.configure().dataSource(pool).defaultSchema("shop").load().migrate();
+            Flyway.configure()
+                    .dataSource(pool)
+                    .defaultSchema("shop")
+                    .callbacks(new Report())
+                    .load()
+                    .migrate();
         }
     }
 }

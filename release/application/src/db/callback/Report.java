@@ -4,7 +4,7 @@ import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 
-/** Flyway finds this by its package. */
+/** Flyway looks into this package by default, so ours could load it too. */
 public final class Report extends BaseCallback {
 
     static {

@@ -15,6 +15,9 @@ import java.util.List;
  */
 final class SerializationFilters {
 
+    /** Filters allow {@code io.throughline.}, which would otherwise admit the relocated driver, pool and Jackson too. */
+    private static final String BUNDLED_LIBRARIES = "io.throughline.shaded.";
+
     /** The prefix by which the shipped hazelcast.yaml blocks every class. */
     private static final String EVERY_CLASS = "";
 
@@ -36,12 +39,15 @@ final class SerializationFilters {
     private SerializationFilters() {}
 
     static void complete(Config hazelcast, List<String> packages) {
+        SerializationConfig serialization = hazelcast.getSerializationConfig();
+        JavaSerializationFilterConfig java = serialization.getJavaSerializationFilterConfig();
+        if (java != null) {
+            java.getBlacklist().addPrefixes(BUNDLED_LIBRARIES);
+        }
         if (packages.isEmpty()) {
             return;
         }
         List<AllowedName> names = packages.stream().map(AllowedName::new).toList();
-        SerializationConfig serialization = hazelcast.getSerializationConfig();
-        JavaSerializationFilterConfig java = serialization.getJavaSerializationFilterConfig();
         if (java != null) {
             openJavaFilter(java, names);
         }

@@ -27,6 +27,20 @@ class SerializationFiltersTest {
     }
 
     @Test
+    void a_filter_that_allows_our_classes_does_not_allow_the_bundled_libraries() {
+        Config config = new Config();
+        JavaSerializationFilterConfig java = new JavaSerializationFilterConfig();
+        java.getWhitelist().addPrefixes("io.throughline.");
+        config.getSerializationConfig().setJavaSerializationFilterConfig(java);
+
+        SerializationFilters.complete(config, List.of());
+
+        assertThat(SerializationFilters.stillRefused(
+                        config, List.of("io.throughline.mapstore", "io.throughline.shaded.hikari")))
+                .containsExactly("io.throughline.shaded.hikari");
+    }
+
+    @Test
     void only_lambdas_are_taken_off_the_blacklist() throws FileNotFoundException {
         Config config = shipped();
 
