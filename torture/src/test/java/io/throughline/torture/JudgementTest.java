@@ -133,9 +133,12 @@ final class JudgementTest {
     }
 
     @Test
-    void an_increment_may_count_twice_while_a_partition_moves_and_only_then() {
-        List<Operation> twice = List.of(operation(0, new Action.Increment(2), 10, 11));
-        FinalRows rows = rows(node("shard-1", "a", Map.of("k", Optional.of("2"))));
+    void a_slow_set_may_run_twice_while_a_partition_moves_and_only_then() {
+        List<Operation> twice = List.of(
+                operation(0, new Action.Put("a"), 10, 20),
+                operation(1, new Action.Swap("a", "b"), 11, 12),
+                operation(2, new Action.Get("a"), 13, 14));
+        FinalRows rows = rows(node("shard-1", "a", Map.of("k", Optional.of("a"))));
         Nemesis.Unrest kill = new Nemesis.Unrest(Set.of(FaultName.KILL_MEMBER), 9 * SECOND, 12 * SECOND);
         Nemesis.Unrest before = new Nemesis.Unrest(Set.of(FaultName.KILL_MEMBER), 5 * SECOND, 9 * SECOND);
         Nemesis.Unrest failover = new Nemesis.Unrest(Set.of(FaultName.KILL_PRIMARY), 9 * SECOND, 12 * SECOND);

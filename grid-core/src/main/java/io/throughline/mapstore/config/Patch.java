@@ -66,8 +66,18 @@ public enum Patch {
     AT_MOST_ONCE(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Does not repeat a conditional write or an entry processor whose partition moved after the store.",
-            "A processor can be applied twice, and putIfAbsent can report its own value as somebody else's."),
+            "Does not repeat a write that depends on the old value, if its partition moved after the store.",
+            "A processor can be applied twice, and a put can return its own value as the previous one."),
+    WAITING_MIGRATIONS(
+            Kind.CORRECTION,
+            LackedBy.ENTERPRISE,
+            "Lets a partition's running writes end before it migrates.",
+            "Such a write is repeated or ends as unknown whenever a member joins or leaves."),
+    MEMBER_RETRIES(
+            Kind.CORRECTION,
+            LackedBy.ENTERPRISE,
+            "Does not repeat a member's own write that depends on the old value, if its owner left without an answer.",
+            "An embedded member's processor can be applied up to three times. Call it from a client."),
     TRANSACTION_READS(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,

@@ -18,11 +18,16 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.cluster.JoinCheck;
+import io.throughline.mapstore.hazelcast.correction.cluster.MemberRetries;
 import io.throughline.mapstore.hazelcast.correction.cluster.MergeFilter;
 import io.throughline.mapstore.hazelcast.correction.cluster.RecentlyHeard;
+import io.throughline.mapstore.hazelcast.correction.record.AtMostOnce;
+import io.throughline.mapstore.hazelcast.correction.record.OperationQueues;
 import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
+import io.throughline.mapstore.hazelcast.correction.record.WaitingPartition;
 import io.throughline.mapstore.hazelcast.correction.transaction.Commits;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.hazelcast.shared.MapGets;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
@@ -224,7 +229,7 @@ public final class Patches implements AutoCloseable {
      *
      * @param settings of all maps that are written through
      */
-    public void installCore(MapLanes mapLanes, GetCounts counts, List<MapConfig> settings) {
+    public void installCore(MapLanes mapLanes, OperationQueues queues, GetCounts counts, List<MapConfig> settings) {
         mapGets = counts.byMap();
         Predicate<String> maps = config.storedMaps();
         boolean directHits = !states.isSwitchedOff(Patch.DIRECT_HITS);
@@ -234,6 +239,7 @@ public final class Patches implements AutoCloseable {
         if (!hasRecordStores) {
             refuseMapsThatNeedPatches(whyMissing(Patch.ROW_EXPIRY));
         }
+        preventRepetitions(queues, maps);
         states.missingWithout(Patch.INTERCEPTORS, Patch.BACKUP_VALUES);
         for (Patch needed : List.of(Patch.STACKED_STORES, Patch.SHARED_COMMITS)) {
             if (states.isSwitchedOff(needed)) {
@@ -275,6 +281,22 @@ public final class Patches implements AutoCloseable {
         Thread watch = new Thread(() -> watch(mapLanes, earlyLoads), "throughline-stores");
         watch.setDaemon(true);
         watch.start();
+    }
+
+    private void preventRepetitions(OperationQueues queues, Predicate<String> maps) {
+        if (joinedAlready) {
+            states.mark(State.MISSING, NO_LISTENER, Patch.WAITING_MIGRATIONS);
+        } else {
+            states.install(() -> WaitingPartition.putInto(engine, queues), Patch.WAITING_MIGRATIONS);
+            states.missingWithout(Patch.WAITING_MIGRATIONS, Patch.AT_MOST_ONCE);
+        }
+        Evictions evictions = new Evictions(member);
+        states.install(
+                () -> MemberRetries.putInto(
+                        engine,
+                        AtMostOnce.operationsOf(maps),
+                        lost -> evictions.evict(lost.getName(), lost.getKey(), lost.getPartitionId())),
+                Patch.MEMBER_RETRIES);
     }
 
     private void requireCorrections() {

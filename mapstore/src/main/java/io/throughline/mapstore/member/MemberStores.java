@@ -133,6 +133,7 @@ public final class MemberStores implements AutoCloseable {
         core.patches()
                 .installCore(
                         core.lanes(),
+                        core.queues(),
                         GetCounts.of(core.meters()),
                         HazelcastSettings.ofStoredMaps(hazelcast.getConfig(), config));
         PartitionGains.watch(

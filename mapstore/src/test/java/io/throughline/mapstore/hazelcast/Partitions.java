@@ -4,13 +4,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationparker.impl.OperationParkerImpl;
+import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +79,29 @@ public final class Partitions {
                 .getOperationExecutor()
                 .getPartitionOperationRunners()[of(member, key)]
                 .executedOperationsCount();
+    }
+
+    /** Marks a key's partition as a migration does that has stopped waiting for its writes. Only the partition's own thread would wait. */
+    public static void markMigrating(HazelcastInstance owner, String key) {
+        int partition = of(owner, key);
+        CompletableFuture.runAsync(() -> marks(owner).trySetMigratingFlag(partition), task -> new Thread(task).start())
+                .join();
+    }
+
+    public static void clearMigrating(HazelcastInstance owner, String key) {
+        marks(owner).clearMigratingFlag(of(owner, key));
+    }
+
+    public static PartitionStateManager marks(HazelcastInstance member) {
+        return engine(member).getNode().partitionService.getPartitionStateManager();
+    }
+
+    /** Returns the values of a key's rows in the map kv, on both shards. */
+    public static List<String> rows(GridDatabase database, String key) {
+        String sql = "SELECT value FROM kv.entries WHERE value IS NOT NULL AND key = '" + key + "'";
+        return Stream.of(SHARD, "shard-2")
+                .flatMap(shard -> database.query(shard, sql).stream())
+                .toList();
     }
 
     private static int parked(HazelcastInstance member) {

@@ -1,5 +1,7 @@
 package io.throughline.torture.check;
 
+import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
 import java.util.function.Predicate;
 
@@ -33,6 +35,9 @@ public record Circumstances(
     /** An entry ends by its member's wall clock, so a jump of that clock can keep it for this much longer, ns. */
     private static final long LONGEST_JUMP = 60_000_000_000L;
 
+    /** A migration waits this long for a write that is running, ns. */
+    private static final long MIGRATION_WAITS = 3_000_000_000L;
+
     /** Nothing happened: all is linearizable, but for what resilient clients do directly. */
     public static Circumstances calm() {
         return new Circumstances(
@@ -49,6 +54,22 @@ public record Circumstances(
     /** Returns how far this operation may be behind, if it may be behind at all, ns. */
     long stalenessOf(Operation operation) {
         return clockShifted.test(operation) ? staleness + LONGEST_JUMP : staleness;
+    }
+
+    /** Only a write that does not depend on the old value is repeated, and only if its owner was lost or a migration gave up on it. */
+    boolean mayRunTwice(Operation operation) {
+        Call call = operation.call();
+        boolean blind = (call == Call.SINGLE || call == Call.PIPELINED)
+                ? operation.action() instanceof Action.Put
+                : call == Call.PUT_ALL || call == Call.REMOVE_ALL || call.locks();
+        return blind
+                && !DirectWrites.isResilient(operation)
+                && moved.test(operation)
+                && (memberLost.test(operation) || operation.completed() - operation.invoked() >= MIGRATION_WAITS);
+    }
+
+    boolean mayLoseLock(Operation operation) {
+        return operation.call().locks() && moved.test(operation);
     }
 
     public Circumstances staleness(long bound) {

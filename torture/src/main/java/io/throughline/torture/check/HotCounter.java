@@ -2,9 +2,7 @@ package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
-import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,20 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a hot counter, whose numbers give the order of its increments. Each acknowledged increment has a number of its own, and the counter
- * never goes back. Each number that nobody got needs an increment with an unknown outcome, or a repetition that limits.md allows.
+ * never goes back. Each number that nobody got needs an increment with an unknown outcome.
  */
 final class HotCounter {
-
-    /**
-     * In Hazelcast 5.7.0, both OnMemberLeftTask and the periodic scan of InvocationMonitor notice that a call's target is gone. If both run
-     * before the first retry, each sends the call to the new owner.
-     */
-    private static final int MOST_REPETITIONS = 2;
 
     private final HotHistory history;
     private final List<Operation> observers;
@@ -95,11 +86,8 @@ final class HotCounter {
     }
 
     private Optional<Finding> tooHigh() {
-        long[] spare = Stream.concat(
-                        increments.stream().filter(each -> each.outcome() == AnswerKind.UNKNOWN),
-                        increments.stream()
-                                .filter(this::mayBeRepeated)
-                                .flatMap(each -> Collections.nCopies(MOST_REPETITIONS, each).stream()))
+        long[] spare = increments.stream()
+                .filter(each -> each.outcome() == AnswerKind.UNKNOWN)
                 .mapToLong(Operation::invoked)
                 .sorted()
                 .toArray();
@@ -125,12 +113,6 @@ final class HotCounter {
             }
         }
         return Optional.empty();
-    }
-
-    /** Hazelcast repeats only a member's own call, and only if its target is gone. */
-    private boolean mayBeRepeated(Operation increment) {
-        return increment.kind() == ClientKind.EMBEDDED
-                && history.circumstances().memberLost().test(increment);
     }
 
     private Optional<Finding> overtaking() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * so its block joins that one. One block precedes another if one of its operations was over before one of the other's began. The history is
  * linearizable if each block is in order by itself, and no two blocks must precede each other.
  *
- * <p>A write that may have run again can bring its value back until it completes. Each sight of such a value is a block of its own. Used once.
+ * <p>A set that may have run again can bring its value back until it completes. Each sight of such a value is a block of its own. Used once.
  */
 final class HotRegister {
 
@@ -208,7 +208,7 @@ final class HotRegister {
 
     private boolean mayComeBack(State value) {
         Operation write = writers.get(value);
-        return write != null && history.circumstances().moved().test(write);
+        return write != null && history.circumstances().mayRunTwice(write);
     }
 
     private static boolean writes(Operation operation) {

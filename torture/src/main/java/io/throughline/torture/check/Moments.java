@@ -22,6 +22,7 @@ final class Moments {
     private final boolean unknown;
     private final boolean decidesBehind;
     private final boolean mayRunTwice;
+    private final boolean mayLoseLock;
     private final long oldest;
     private final Ends ends;
     private final List<Step> steps = new ArrayList<>();
@@ -31,14 +32,15 @@ final class Moments {
      * @param firstId id of the first step
      * @param behind how far what it decides on may be behind, ns; 0 where it decides on what is current
      */
-    Moments(Operation operation, int firstId, long behind, boolean mayRunTwice, Ends ends) {
+    Moments(Operation operation, int firstId, long behind, Circumstances circumstances, Ends ends) {
         this.ends = ends;
         this.operation = operation;
         this.nextId = firstId;
         this.unknown = operation.outcome() == AnswerKind.UNKNOWN;
         this.decidesBehind = behind > 0;
         this.oldest = operation.invoked() - behind;
-        this.mayRunTwice = mayRunTwice;
+        this.mayRunTwice = circumstances.mayRunTwice(operation);
+        this.mayLoseLock = circumstances.mayLoseLock(operation);
     }
 
     List<Step> steps() {
@@ -77,7 +79,6 @@ final class Moments {
         Effect replaces = found.size() == 1 ? new Replaces(expected, value) : new Effect.ReplacesOneOf(found, value);
         if (!unknown && !replace.replaced()) {
             readStep(new Differs(expected));
-            again(decidesBehind ? new Writes(value) : replaces);
         } else if (decidesBehind) {
             writeAfter(readStep(Effect.readsOneOf(found)), new Writes(value));
         } else {
@@ -104,18 +105,14 @@ final class Moments {
         } else {
             add(operation.invoked(), true, new Adds(increment.result()), List.of());
         }
-        again(decidesBehind ? new WritesSomeNumber() : new AddsUnseen());
     }
 
-    /**
-     * While a partition moves, a lock can be lost, and a second run can find what the first has written. Then the read and the write
-     * are two moments in either order.
-     */
+    /** If a lock is lost, the read and the write are two moments in either order. */
     private void swap(Action.Swap swap) {
         State value = State.of(swap.value());
         if (unknown) {
             write(new Writes(value));
-        } else if (mayRunTwice || decidesBehind) {
+        } else if (mayLoseLock || decidesBehind) {
             readStep(new Reads(State.of(swap.seen())));
             write(new Writes(value));
         } else {
@@ -123,18 +120,11 @@ final class Moments {
         }
     }
 
-    /**
-     * {@code removeAll} never says which keys it found. {@code executeOnEntries} does, but only of its last run: an earlier owner may
-     * have written a key that the next one doesn't have in memory.
-     */
+    /** {@code removeAll} never says which keys it found. A key for which {@code executeOnEntries} has no result is unchanged. */
     private void unreported(Action asked) {
         if (asked instanceof Action.Remove) {
             add(operation.invoked(), false, new Writes(State.ABSENT), List.of());
             again(new Writes(State.ABSENT));
-        } else if (asked instanceof Action.Swap swap) {
-            again(new Writes(State.of(swap.value())));
-        } else if (asked instanceof Action.Increment) {
-            again(decidesBehind ? new WritesSomeNumber() : new AddsUnseen());
         }
     }
 
@@ -149,9 +139,6 @@ final class Moments {
 
     private void writeAfter(Step look, Effect effect) {
         add(operation.invoked(), !unknown, effect, List.of(look.id()));
-        if (!(operation.action() instanceof Action.Increment)) {
-            again(effect);
-        }
     }
 
     private void again(Effect effect) {

@@ -58,11 +58,9 @@ final class Obligations {
     }
 
     private void add(Operation operation) {
-        boolean twice =
-                !DirectWrites.isResilient(operation) && circumstances.moved().test(operation);
         Operation sent = NearCachedReads.backdated(operation, circumstances);
         long behind = operation.invoked() - sent.invoked() + (isBehind(sent) ? circumstances.stalenessOf(sent) : 0);
-        List<Step> steps = new Moments(operation, nextId, behind, twice, ends).steps();
+        List<Step> steps = new Moments(operation, nextId, behind, circumstances, ends).steps();
         nextId += steps.size();
         obligations.add(new Obligation(operation, steps));
     }

@@ -64,7 +64,7 @@ public final class EmbeddedClient {
 
     /**
      * A join returns before any partition has moved, and the other members' health shows the moves up to a second late. Calls during
-     * the moves could end as UNKNOWN PARTITION_MOVED or run twice, which the checker excuses only after a fault.
+     * the moves could end as UNKNOWN PARTITION_MOVED if its store is slow, which the checker excuses only after a fault.
      */
     private static void awaitPartitions(PartitionService partitions) throws InterruptedException {
         while (partitions.getPartitions().stream()

@@ -60,6 +60,11 @@ public enum Call {
                 || this == ONE_PHASE_XA_TRANSACTION;
     }
 
+    /** Whether it writes under a lock. */
+    public boolean locks() {
+        return this == LOCK || this == TRY_LOCK || commits();
+    }
+
     /** Whether it reads the rows of a whole map. */
     public boolean readsWholeMap() {
         return this == SIZE || this == ENTRY_SET || this == QUERY || this == ITERATOR;

@@ -127,6 +127,7 @@ final class AgainstBruteForceTest {
                 .staleness(8)
                 .fellBack(operation -> (seed + operation.id()) % 2 == 0)
                 .moved(operation -> (seed + operation.id()) % 5 == 0)
+                .memberLost(operation -> true)
                 .cutOff(operation -> (seed + operation.id()) % 7 == 0);
     }
 }

@@ -3,6 +3,8 @@ package io.throughline.torture.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What locks, calls that see memory only, and backups may and may not do. */
 final class CallHistoriesTest {
@@ -11,17 +13,32 @@ final class CallHistoriesTest {
     void a_write_between_the_read_and_the_write_of_a_lock_holder_is_lost_unless_the_partition_moved() {
         String history = """
                 p1 put a      0..10
-                p1 swap a b  20..50 %s
+                p1 locked a b  20..50 %s
                 p2 swap a c  30..40
                 """;
         assertThat(verdict(history.formatted(""))).isEqualTo(Verdict.VIOLATED);
         assertThat(verdict(history.formatted("moved"))).isEqualTo(Verdict.GOOD);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "p1 swap a a 0..9000 moved lost",
+                "p1 put a 0..1; p1 swap a b 2..9000 moved lost; p2 swap a c 3..4",
+                "e1 inc 2 0..9000 moved lost",
+                "p1 put a 0..1; e1 replace a b no 2..9000 moved lost; p2 get b 9001..9002",
+                "e1 remove 0..9000 moved lost; p2 put a 1..2; p2 get - 3..4; p2 put b 5..6; p2 get - 7..8",
+                "p1 passed a 0..9000 moved lost; p2 get a 9001..9002"
+            })
+    void nothing_excuses_the_repetition_of_a_call_that_depends_on_the_old_value(String history) {
+        assertThat(verdict(history.replace(';', '\n'))).isEqualTo(Verdict.VIOLATED);
+    }
+
     @Test
-    void a_swap_finds_its_own_value_only_if_it_may_have_run_twice() {
-        assertThat(verdict("p1 swap a a 0..10")).isEqualTo(Verdict.VIOLATED);
-        assertThat(verdict("p1 swap a a 0..10 moved")).isEqualTo(Verdict.GOOD);
+    void a_migration_excuses_the_repetition_of_a_set_only_if_it_has_waited_for_it() {
+        String history = "p1 put a 0..%d moved \n p2 get a 1..2 \n p2 put b 3..4 \n p2 get a 5..6";
+        assertThat(verdict(history.formatted(2_999))).isEqualTo(Verdict.VIOLATED);
+        assertThat(verdict(history.formatted(3_000))).isEqualTo(Verdict.GOOD);
     }
 
     @Test
@@ -48,13 +65,11 @@ final class CallHistoriesTest {
     }
 
     @Test
-    void a_key_that_a_processor_passed_over_is_unchanged_unless_the_partition_moved() {
-        String history = """
-                p1 passed a   0..10 %s
+    void a_key_that_a_processor_passed_over_is_unchanged() {
+        assertThat(verdict("""
+                p1 passed a   0..10
                 p2 get a     20..30
-                """;
-        assertThat(verdict(history.formatted(""))).isEqualTo(Verdict.VIOLATED);
-        assertThat(verdict(history.formatted("moved"))).isEqualTo(Verdict.GOOD);
+                """)).isEqualTo(Verdict.VIOLATED);
     }
 
     @Test

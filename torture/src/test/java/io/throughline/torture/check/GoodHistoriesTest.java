@@ -152,21 +152,13 @@ final class GoodHistoriesTest {
     }
 
     @Test
-    void a_value_may_return_while_its_partition_moves() {
+    void the_value_of_a_set_may_return_if_its_owner_was_lost() {
         good("""
-             p1 put a    0..100 moved
+             p1 put a    0..100 moved lost
              p2 put b   10..20
              p3 get a    5..6
              p3 get b   30..40
              p3 get a   50..60
-             """);
-    }
-
-    @Test
-    void an_increment_may_count_twice_while_its_partition_moves() {
-        good("""
-             p1 inc 2    0..100 moved
-             p1 get 2  200..210
              """);
     }
 

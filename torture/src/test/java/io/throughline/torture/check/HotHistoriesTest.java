@@ -31,10 +31,7 @@ final class HotHistoriesTest {
             p1 inc 0 0..5 refused; p2 inc 2 0..5                           | 2 | EXTRA_INCREMENT
             p1 inc 2 0..5 moved                                            | 2 | EXTRA_INCREMENT
             e1 inc 2 0..5 moved                                            | 2 | EXTRA_INCREMENT
-            p1 inc 2 100..105 moved                                        | 2 | EXTRA_INCREMENT
-            e1 inc 2 100..105 moved                                        | 2 |
-            e1 inc 5 100..105 moved; e1 inc 4 100..105 moved               | 5 |
-            e1 inc 4 100..105 moved                                        | 4 | EXTRA_INCREMENT
+            e1 inc 2 0..5 moved lost                                       | 2 | EXTRA_INCREMENT
             p1 inc 1 0..5; p2 inc 1 6..7 cut                               | 1 |
             p1 inc 1 0..5; p2 inc 1 6000..6001 cut                         | 1 | STALE_READ
             p1 inc 2 0..5; p1 inc 1 0..5                                   | 2 | OVERTAKEN_WRITE
@@ -43,8 +40,9 @@ final class HotHistoriesTest {
             p1 put a 0..5; p1 put b 0..5; p1 swap a c 0..5                 | c | OVERTAKEN_WRITE
             p1 put a 0..5; p1 swap a b 0..5                                | a | NOT_DURABLE
             p1 swap a a 0..5                                               | a | NOT_LINEARIZABLE
-            p1 swap a a 0..5 moved                                         | a |
-            p1 put a 0..9 moved; p2 swap a b 1..2; p2 get a 3..4           | a |
+            p1 swap a a 0..5 moved lost                                    | a | NOT_LINEARIZABLE
+            p1 put a 0..9 moved lost; p2 swap a b 1..2; p2 get a 3..4      | a |
+            p1 put a 0..9 moved; p2 swap a b 1..2; p2 get a 3..4           | a | NOT_DURABLE
             p1 put a 0..1 moved; p2 put b 2..3 moved; p2 get a 4..5 moved  | b | NOT_LINEARIZABLE
             p1 put a 0..9; r2 get a 1..2; p3 get - 3..4                    | a |
             p1 put a 0..1; r2 get - 2..3                                   | a | NOT_LINEARIZABLE
@@ -63,9 +61,8 @@ final class HotHistoriesTest {
                         each.completed(),
                         each.outcome()))
                 .toList();
-        Circumstances lossAt100Millis = written.circumstances().memberLost(each -> each.invoked() == 100_000_000);
 
-        CheckResult result = new HistoryChecker(lossAt100Millis)
+        CheckResult result = new HistoryChecker(written.circumstances())
                 .check(pipelined, Map.of(KEY, List.of(new StoredValue("primary", row))));
 
         assertThat(result.findings().stream().map(Finding::kind).findFirst()).isEqualTo(Optional.ofNullable(expected));

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * p1 get a           5..6           read "a"; a dash is an absent entry
  * p1 replace a b yes 7..8           replaced a by b; or: no
  * e3 inc 4           7..9 moved     an embedded member's increment that answered 4, while the partition moved
+ * p1 put a           7..9 moved lost  and a member was lost
  * p1 get a           9..9 cut       perhaps from a member that was cut off
  * p1 remove         10..11
- * p1 swap a b       12..13          found a and wrote b, as under a lock
+ * p1 swap a b       12..13          a put of b that returned a
  * p1 removeAll      14..15          removed it if it was in memory
  * p1 passed c       16..17          executeOnEntries was to write c, and had no result for the key
  * p1 backup b       18..19          a backup held b
@@ -52,6 +53,7 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
         List<Operation> operations = new ArrayList<>();
         Set<Integer> direct = new HashSet<>();
         Set<Integer> moved = new HashSet<>();
+        Set<Integer> lost = new HashSet<>();
         Set<Integer> cut = new HashSet<>();
         for (String line : text.strip().split("\n")) {
             int id = operations.size();
@@ -61,7 +63,7 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
             }
             Set<String> flags = Set.of(matched.group(7).strip().split(" +"));
             operations.add(operation(id, matched, flags));
-            Map.of("direct", direct, "moved", moved, "cut", cut).forEach((flag, ids) -> {
+            Map.of("direct", direct, "moved", moved, "lost", lost, "cut", cut).forEach((flag, ids) -> {
                 if (flags.contains(flag)) {
                     ids.add(id);
                 }
@@ -72,6 +74,7 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
                 Circumstances.calm()
                         .fellBack(operation -> direct.contains(operation.id()))
                         .moved(operation -> moved.contains(operation.id()))
+                        .memberLost(operation -> lost.contains(operation.id()))
                         .cutOff(operation -> cut.contains(operation.id())));
     }
 

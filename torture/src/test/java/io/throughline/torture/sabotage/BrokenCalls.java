@@ -7,6 +7,7 @@ import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.ThroughlineException;
 import io.throughline.mapstore.batch.PendingWrite;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.correction.record.WaitingPartition;
 import io.throughline.mapstore.store.GridMapStore;
 import io.throughline.mapstore.store.Refusals;
 import io.throughline.mapstore.store.TimedWrite;
@@ -36,6 +37,11 @@ public final class BrokenCalls {
     /** The partitions never seem to move. */
     public static long getPartitionStateStamp(InternalPartitionService partitions, Object runs) {
         return 0;
+    }
+
+    /** A partition that is not the member's own waits for no write. */
+    public static boolean isLocal(WaitingPartition partition, Object same) {
+        return false;
     }
 
     public static HazelcastException answer(Refusals refusals, ThroughlineException failure, Object call) {

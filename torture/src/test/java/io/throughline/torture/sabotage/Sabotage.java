@@ -102,10 +102,11 @@ enum Sabotage {
     FAILED_COMMIT(
             Run.of("silence-primary").with(3, "java", "hot,hot-count"),
             new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "await")),
-    /** Processors are combined while partitions move, and Hazelcast repeats those that are stored already. */
+    /** Processors are combined while partitions move without waiting for them, and Hazelcast repeats those that are stored already. */
     REPEATED_PROCESSOR(
             Run.of("kill-member").with(5, "java", "hot-count"),
             new OtherCall("io/throughline/mapstore/feature/combining/Runs", "getPartitionStateStamp"),
+            new OtherCall("io/throughline/mapstore/hazelcast/correction/record/WaitingPartition", "isLocal"),
             new OtherCall("io/throughline/mapstore/feature/combining/QueuedCall", "answer")),
     /** Whole-map calls leave out the rows of some partitions. */
     SHORT_SCAN(

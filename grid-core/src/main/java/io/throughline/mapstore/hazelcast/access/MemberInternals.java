@@ -66,7 +66,7 @@ public final class MemberInternals {
 
     /** A number that changes whenever the partition table does. */
     public long partitionTableStamp() {
-        return node.partitionService.getPartitionStateManager().getStamp();
+        return node.partitionService.getPartitionStateStamp();
     }
 
     /** Whether every partition has all its replicas, and none is migrating. This may wait for an answer of the oldest member. */

@@ -274,11 +274,11 @@ final class QueuedCall {
     }
 
     /**
-     * Hazelcast may repeat a put at the new owner, like any put whose partition moves after its store. A processor would apply twice, and so
-     * would an attempt whose id the row does not remember.
+     * Hazelcast may repeat a set at the new owner, like any set whose partition moves after its store. A put would return a wrong old value. A
+     * processor would apply twice, and so would an attempt whose id the row does not remember.
      */
     private boolean isRepeated(Object error) {
-        return processed == null
+        return operation instanceof SetOperation
                 && attempt == null
                 && (error instanceof RetryableException || error instanceof HazelcastInstanceNotActiveException);
     }

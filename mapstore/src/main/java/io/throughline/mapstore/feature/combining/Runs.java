@@ -75,7 +75,7 @@ final class Runs implements GridRecordStore.Shortcut {
                 : takesPuts && (operation instanceof SetOperation || operation instanceof PutOperation);
     }
 
-    /** A partition that moves during a commit leaves each processor of that commit unknown, so they then commit one at a time. */
+    /** A migration that stops waiting for a slow commit leaves all its processors unknown, so they then commit one at a time. */
     private boolean partitionsAreSettled() {
         long stamp = core.member().engine().getPartitionService().getPartitionStateStamp();
         long now = System.nanoTime();

@@ -5,7 +5,6 @@ import com.hazelcast.core.EntryView;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.EntryViews;
-import com.hazelcast.map.impl.ExpirationTimeSetter;
 import com.hazelcast.map.impl.SimpleEntryView;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.GetAllOperation;
@@ -222,10 +221,9 @@ final class PlainRoute {
                 .withExpirationTime(times.rowEnd());
     }
 
-    /** Hazelcast keeps whole seconds. */
+    /** Hazelcast keeps whole seconds in an int, and at least one ({@code ExpirationTimeSetter}). */
     private static long inView(long millis) {
-        return millis == TimeToLive.NONE
-                ? Long.MAX_VALUE
-                : ExpirationTimeSetter.toMillis(ExpirationTimeSetter.toSeconds(millis));
+        long seconds = Math.max(1, millis / 1_000);
+        return millis == TimeToLive.NONE || seconds >= Integer.MAX_VALUE ? Long.MAX_VALUE : seconds * 1_000;
     }
 }

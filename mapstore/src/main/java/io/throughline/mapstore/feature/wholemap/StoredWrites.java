@@ -2,12 +2,10 @@ package io.throughline.mapstore.feature.wholemap;
 
 import com.hazelcast.core.EntryEventType;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
-import com.hazelcast.core.MemberLeftException;
 import com.hazelcast.core.OperationTimeoutException;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.EntryProcessor;
-import com.hazelcast.map.impl.EntryRemovingProcessor;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.ClearOperationFactory;
@@ -17,7 +15,6 @@ import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.NodeEngine;
 import com.hazelcast.spi.impl.operationservice.BinaryOperationFactory;
-import com.hazelcast.spi.impl.operationservice.ExceptionAction;
 import com.hazelcast.spi.impl.operationservice.OperationFactory;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.mapstore.ErrorCode;
@@ -161,27 +158,10 @@ final class StoredWrites {
     private CompletableFuture<MapEntries> send(
             int partition, Set<Data> keys, EntryProcessor processor, Predicate predicate) {
         begun.set(true);
-        var operation = new OnKeys(map, keys, processor, predicate).setCallerUuid(caller);
+        var operation = new MultipleEntryWithPredicateOperation(map, keys, processor, predicate).setCallerUuid(caller);
         return engine.getOperationService()
                 .<MapEntries>invokeOnPartition(MapService.SERVICE_NAME, operation, partition)
                 .thenApplyAsync(answer -> answer, Runnable::run);
-    }
-
-    /** Other members receive it as the class that it extends. */
-    private static final class OnKeys extends MultipleEntryWithPredicateOperation {
-
-        OnKeys(String map, Set<Data> keys, EntryProcessor processor, Predicate predicate) {
-            super(map, keys, processor, predicate);
-        }
-
-        /** An owner that has left may have stored the results, so only a processor that deletes is sent again. */
-        @Override
-        public ExceptionAction onInvocationException(Throwable failure) {
-            boolean deletes = entryProcessor instanceof ClearKeys || entryProcessor instanceof EntryRemovingProcessor;
-            return failure instanceof MemberLeftException && !deletes
-                    ? ExceptionAction.THROW_EXCEPTION
-                    : super.onInvocationException(failure);
-        }
     }
 
     /** A failure of the grid says that nothing was stored, which is not true of the whole call. A processor's own passes as it is. */

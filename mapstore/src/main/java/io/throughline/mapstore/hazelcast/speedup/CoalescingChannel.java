@@ -9,7 +9,7 @@ import com.hazelcast.internal.networking.OutboundPipeline;
 import com.hazelcast.internal.networking.nio.NioOutboundPipeline;
 import com.hazelcast.internal.networking.nio.NioOutboundPipeline.State;
 import com.hazelcast.internal.networking.nio.NioThread;
-import com.hazelcast.internal.util.counters.Counter;
+import com.hazelcast.internal.util.counters.MwCounter;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.io.IOException;
@@ -26,7 +26,7 @@ public final class CoalescingChannel implements Channel {
     private final WriteCoalescer coalescer;
     private final NioOutboundPipeline pipeline;
     private final AtomicReference<State> state;
-    private final Counter queuedBytes;
+    private final MwCounter queuedBytes;
 
     @SuppressWarnings("unchecked")
     private CoalescingChannel(Channel channel, WriteCoalescer coalescer) throws ReflectiveOperationException {
@@ -34,7 +34,7 @@ public final class CoalescingChannel implements Channel {
         this.coalescer = coalescer;
         this.pipeline = (NioOutboundPipeline) channel.outboundPipeline();
         this.state = (AtomicReference<State>) PrivateFields.get(NioOutboundPipeline.class, "scheduled", pipeline);
-        this.queuedBytes = (Counter) PrivateFields.get(NioOutboundPipeline.class, "writeQueuePendingBytes", pipeline);
+        this.queuedBytes = (MwCounter) PrivateFields.get(NioOutboundPipeline.class, "writeQueuePendingBytes", pipeline);
     }
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */

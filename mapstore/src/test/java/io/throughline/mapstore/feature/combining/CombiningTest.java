@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.Offloadable;
-import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
-import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
@@ -252,20 +250,16 @@ class CombiningTest {
     }
 
     @Test
-    void no_processor_is_repeated_when_the_partition_moves_after_the_commit() throws Exception {
-        PartitionStateManager partitions = ((InternalPartitionServiceImpl)
-                        Partitions.engine(owner).getPartitionService())
-                .getPartitionStateManager();
-        int partition = Partitions.of(owner, key);
+    void only_a_set_is_repeated_when_the_partition_moves_after_the_commit() throws Exception {
         afterTheCommit(
-                () -> List.of(append("a"), append("b"), set(neighbour, "n"), append("c")),
-                () -> partitions.trySetMigratingFlag(partition));
-        partitions.clearMigratingFlag(partition);
+                () -> List.of(append("a"), append("b"), set(neighbour, "n"), put("p"), append("c")),
+                () -> Partitions.markMigrating(owner, key));
+        Partitions.clearMigrating(owner, key);
 
         String unknown = "[UNKNOWN PARTITION_MOVED]";
-        assertThat(answers()).containsExactly(unknown, unknown, "null", unknown);
+        assertThat(answers()).containsExactly(unknown, unknown, "null", unknown, unknown);
         assertThat(PROCESSED).hasValue(3);
-        await().atMost(PATIENCE).until(() -> "xabc".equals(kv.get(key)));
+        await().atMost(PATIENCE).until(() -> "pc".equals(kv.get(key)));
         assertThat(kv.get(neighbour)).isEqualTo("n");
     }
 
@@ -411,9 +405,6 @@ class CombiningTest {
 
     @Test
     void no_attempt_is_repeated_when_the_partition_moves_after_the_commit() throws SQLException {
-        PartitionStateManager partitions = ((InternalPartitionServiceImpl)
-                        Partitions.engine(owner).getPartitionService())
-                .getPartitionStateManager();
         int partition = Partitions.of(owner, key);
         List<Put> puts = IntStream.range(0, 6).mapToObj(n -> attempt("v" + n)).toList();
         CompletableFuture<Void> moving = new CompletableFuture<>();
@@ -431,12 +422,12 @@ class CombiningTest {
             Partitions.engine(owner).getOperationService().execute(new PartitionTask(partition, () -> {
                 moving.complete(null);
                 await().atMost(PATIENCE).until(() -> grid.combinedWrites() > before);
-                partitions.trySetMigratingFlag(partition);
+                Partitions.markMigrating(owner, key);
             }));
             moving.join();
         }
         Partitions.awaitOperations(owner, key, 0);
-        partitions.clearMigratingFlag(partition);
+        Partitions.clearMigrating(owner, key);
 
         assertThat(answers()).containsOnly("[UNKNOWN PARTITION_MOVED]");
         assertThat(puts).allMatch(Put::fallBack);

@@ -2,37 +2,55 @@ package io.throughline.mapstore.hazelcast.correction.record;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.core.ReadOnly;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.map.EntryProcessor;
+import com.hazelcast.map.impl.EntryRemovingProcessor;
+import com.hazelcast.map.impl.operation.BaseRemoveOperation;
+import com.hazelcast.map.impl.operation.EntryOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
+import com.hazelcast.map.impl.operation.MultipleEntryOperation;
+import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
+import com.hazelcast.map.impl.operation.PutOperation;
+import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
+import com.hazelcast.map.impl.operation.ReplaceOperation;
+import com.hazelcast.map.impl.operation.steps.DeleteOpSteps;
 import com.hazelcast.map.impl.operation.steps.EntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.MultipleEntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.PartitionWideEntryOpSteps;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
 import com.hazelcast.map.impl.operation.steps.RemoveIfSameOpSteps;
+import com.hazelcast.map.impl.operation.steps.RemoveOpSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
+import com.hazelcast.map.impl.tx.TxnDeleteOperation;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.hazelcast.shared.ClearKeys;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.hazelcast.shared.StoreErrors;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Hazelcast from repeating an operation that has decided on the value it found, once its result is stored.
+ * Keeps Hazelcast from repeating an operation whose result, answer or event depends on the value it found, once it is stored.
  *
- * <p>If the partition begins to move during the store, Hazelcast 5.7.0 fails the next step and sends the operation to the new owner.
- * That is harmless for a put. But a processor that adds one would add two, and a putIfAbsent would find its own value and report that
- * the key was taken. The caller gets an unknown outcome instead.
+ * <p>If a migration has stopped waiting for the store ({@link WaitingPartition}), Hazelcast 5.7.0 fails the next step and sends the operation
+ * to the new owner. That is harmless for a set. But a processor that adds one would add two, a put could return its own value as the
+ * previous one, and a removal would report that the key was absent. The caller gets an unknown outcome instead.
  */
-final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Operation> {
+public final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Operation> {
 
     /** The store of several keys can fail after some of them are stored, so it counts from its beginning. */
     private static final Set<IMapOpStep> AFTER_THE_STORE = Set.of(
             PutOpSteps.ON_STORE,
+            RemoveOpSteps.ON_DELETE,
             RemoveIfSameOpSteps.ON_DELETE,
             EntryOpSteps.ON_STORE,
             EntryOpSteps.ON_DELETE,
@@ -44,11 +62,48 @@ final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Ope
     private final OperationResponseHandler<Operation> caller;
     private volatile boolean stored;
 
+    /** A delete has no step of its own after its store, unless memory holds the entry. */
+    private volatile boolean deleting;
+
     @SuppressWarnings("unchecked") // Hazelcast returns the raw type.
     private AtMostOnce(State state) {
         this.operation = state.getOperation();
         this.state = state;
         this.caller = operation.getOperationResponseHandler();
+    }
+
+    /**
+     * Returns a test for the operations that must not run twice, which also works on the member that sends them.
+     *
+     * @throws ReflectiveOperationException if this Hazelcast has other fields
+     */
+    public static Predicate<Operation> operationsOf(Predicate<String> maps) throws ReflectiveOperationException {
+        VarHandle ofOneKey = PrivateFields.handle(EntryOperation.class, "entryProcessor", EntryProcessor.class);
+        VarHandle ofKeys = PrivateFields.handle(MultipleEntryOperation.class, "entryProcessor", EntryProcessor.class);
+        return any -> {
+            if (!(any instanceof MapOperation operation)) {
+                return false;
+            }
+            boolean once = dependsOnOldValue(operation);
+            if (operation instanceof EntryOperation process) {
+                once = !((Object) ofOneKey.get(process) instanceof ReadOnly);
+            } else if (operation instanceof MultipleEntryOperation process) {
+                Object processor = ofKeys.get(process);
+                once = !(processor instanceof ReadOnly
+                        || processor instanceof ClearKeys
+                        || processor instanceof EntryRemovingProcessor);
+            }
+            return once && maps.test(operation.getName());
+        };
+    }
+
+    /** Tells that of the writes without an entry processor. */
+    static boolean dependsOnOldValue(MapOperation operation) {
+        return operation instanceof PutOperation
+                || operation instanceof PutIfAbsentOperation
+                || operation instanceof ReplaceOperation
+                || operation instanceof ReplaceIfSameOperation
+                || (operation instanceof BaseRemoveOperation && !(operation instanceof TxnDeleteOperation));
     }
 
     /** Must be called before the operation's first step, as {@link Backups#sending}. */
@@ -61,9 +116,10 @@ final class AtMostOnce implements RoutedStep.Route, OperationResponseHandler<Ope
     /** Hazelcast asks for the step after a store only if the store has succeeded. */
     @Override
     public IMapOpStep inPlaceOf(IMapOpStep step) {
-        if (AFTER_THE_STORE.contains(step)) {
+        if (deleting || AFTER_THE_STORE.contains(step)) {
             stored = true;
         }
+        deleting = step == DeleteOpSteps.DELETE;
         return step;
     }
 

@@ -11,9 +11,6 @@ import com.hazelcast.map.impl.operation.MergeOperation;
 import com.hazelcast.map.impl.operation.MultipleEntryOperation;
 import com.hazelcast.map.impl.operation.PartitionWideEntryOperation;
 import com.hazelcast.map.impl.operation.PutAllOperation;
-import com.hazelcast.map.impl.operation.PutIfAbsentOperation;
-import com.hazelcast.map.impl.operation.RemoveIfSameOperation;
-import com.hazelcast.map.impl.operation.ReplaceIfSameOperation;
 import com.hazelcast.map.impl.operation.SetTtlOperation;
 import com.hazelcast.map.impl.operation.steps.IMapOpStep;
 import com.hazelcast.map.impl.operation.steps.PutOpSteps;
@@ -39,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For a map with a store, Hazelcast 5.7.0 splits each operation into steps and runs the operations of one partition from a queue.
  * Its steps assume that nothing happens between them, and that memory holds the whole map. Neither is true here: entries expire and
  * locks are taken while a step waits for its shard, and owner and backups hold different keys. docs/internals/map-operations.md goes through
- * every operation. Gets and plain puts need no correction, and run Hazelcast's steps as they are.
+ * every operation. Gets and sets need no correction, and run Hazelcast's steps as they are.
  *
  * <p>Everything here runs on the partition thread.
  */
@@ -64,7 +61,11 @@ final class Corrections {
         if (hazelcasts == UtilSteps.DIRECT_RUN_STEP) {
             return first;
         }
-        Step<?> ordinary = InputCheck.before(TypedPredicates.before(first, state), state);
+        // A write that has shared a commit does not take the ordinary step, so it ends before the partition migrates.
+        RuntimeException migration = records.refusalBeforeMigration(state.getOperation());
+        Step<?> ordinary = migration == null
+                ? InputCheck.before(TypedPredicates.before(first, state), state)
+                : RoutedStep.step(same -> same.setThrowable(migration), null);
         return records.shortcut().firstStep(state, ordinary, corrected == null ? step -> step : corrected);
     }
 
@@ -72,14 +73,17 @@ final class Corrections {
         MapOperation operation = state.getOperation();
         if (operation instanceof DeleteOperation || operation instanceof EvictOperation) {
             // Hazelcast tells the backups only if the owner had the entry.
-            return copying(state, end -> List.of(end.getKey()), EvictionCheck.of(operation));
+            Route copies = copying(state, end -> List.of(end.getKey()), EvictionCheck.of(operation));
+            if (operation instanceof EvictOperation) {
+                return copies;
+            }
+            Route once = AtMostOnce.of(state);
+            return step -> copies.inPlaceOf(once.inPlaceOf(step));
         }
         if (operation instanceof PutAllOperation) {
             return copying(state, Corrections::keysOfEntries, OverwrittenValues.of(state));
         }
-        if (operation instanceof PutIfAbsentOperation
-                || operation instanceof ReplaceIfSameOperation
-                || operation instanceof RemoveIfSameOperation) {
+        if (AtMostOnce.dependsOnOldValue(operation)) {
             return AtMostOnce.of(state);
         }
         if (operation instanceof EntryOperation) {

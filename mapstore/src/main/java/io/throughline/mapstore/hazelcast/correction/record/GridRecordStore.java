@@ -147,8 +147,8 @@ public class GridRecordStore extends DefaultRecordStore {
         super.afterOperation();
     }
 
-    OperationQueue newQueue(AtomicInteger gains) {
-        return new OperationQueue(newOperations.get(), new TransactionLocks(this), gains);
+    OperationQueue newQueue(AtomicInteger gains, RunningWrites writes) {
+        return new OperationQueue(newOperations.get(), new TransactionLocks(this), gains, writes);
     }
 
     void use(OperationQueue shared) {
@@ -168,6 +168,11 @@ public class GridRecordStore extends DefaultRecordStore {
     @Nullable
     RuntimeException outage() {
         return outage.get();
+    }
+
+    @Nullable
+    RuntimeException refusalBeforeMigration(MapOperation operation) {
+        return queue().refusalBeforeMigration(operation);
     }
 
     /** Throws if the map is out of service. {@link ServiceCheck} does that for the operations that wait in the queue. */

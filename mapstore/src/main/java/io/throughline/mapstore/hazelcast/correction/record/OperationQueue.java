@@ -3,10 +3,12 @@ package io.throughline.mapstore.hazelcast.correction.record;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.spi.exception.PartitionMigratingException;
 import com.hazelcast.spi.impl.operationservice.BackupOperation;
+import com.hazelcast.spi.impl.operationservice.ReadonlyOperation;
 import java.util.AbstractSet;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queue in which the operations of one map and partition wait for each other. It tells {@link TransactionLocks} when an operation
@@ -17,6 +19,7 @@ final class OperationQueue extends AbstractSet<MapOperation> {
     private final Set<MapOperation> operations;
     private final TransactionLocks locks;
     private final AtomicInteger gains;
+    private final RunningWrites writes;
     private int knownGains;
     private int changes;
     private long turnBegan;
@@ -27,11 +30,13 @@ final class OperationQueue extends AbstractSet<MapOperation> {
     /**
      * @param operations is empty, and keeps the order of arrival
      * @param gains counts how often the member has gained the partition
+     * @param writes counts those of all the partition's queues
      */
-    OperationQueue(Set<MapOperation> operations, TransactionLocks locks, AtomicInteger gains) {
+    OperationQueue(Set<MapOperation> operations, TransactionLocks locks, AtomicInteger gains, RunningWrites writes) {
         this.operations = operations;
         this.locks = locks;
         this.gains = gains;
+        this.writes = writes;
     }
 
     Set<MapOperation> operations() {
@@ -58,8 +63,24 @@ final class OperationQueue extends AbstractSet<MapOperation> {
         }
     }
 
+    /** Returns the error of a write that may not begin, because a migration waits for those that have. Its caller sends it again. */
+    @Nullable
+    RuntimeException refusalBeforeMigration(MapOperation operation) {
+        return isWrite(operation) && writes.isClosed(System.nanoTime())
+                ? new PartitionMigratingException("partition " + operation.getPartitionId() + " is about to migrate")
+                : null;
+    }
+
+    private static boolean isWrite(MapOperation operation) {
+        return !(operation instanceof ReadonlyOperation || operation instanceof BackupOperation)
+                && operation.validatesTarget();
+    }
+
     void turnBegins(long now) {
         turnBegan = now;
+        if (!operations.isEmpty() && isWrite(operations.iterator().next())) {
+            writes.turnBegins(System.nanoTime());
+        }
     }
 
     /** Returns when the running operation got its turn, which may have been in an earlier record store. */
@@ -85,8 +106,15 @@ final class OperationQueue extends AbstractSet<MapOperation> {
     @Override
     public boolean add(MapOperation operation) {
         noteGain();
+        RuntimeException refusal = refusalBeforeMigration(operation);
+        if (refusal != null && !operations.contains(operation)) {
+            throw refusal;
+        }
         boolean added = operations.add(operation);
         if (added) {
+            if (isWrite(operation)) {
+                writes.arrived();
+            }
             advanceChangeStamp();
             locks.arrived(operation);
         }
@@ -107,6 +135,9 @@ final class OperationQueue extends AbstractSet<MapOperation> {
         } finally {
             operations.remove(operation);
             outdated = Math.max(0, outdated - 1);
+            if (isWrite(operation)) {
+                writes.ended();
+            }
         }
         return true;
     }

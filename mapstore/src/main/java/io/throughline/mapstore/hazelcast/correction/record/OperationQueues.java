@@ -25,15 +25,22 @@ public final class OperationQueues {
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     private final AtomicInteger[] gains;
+    private final RunningWrites[] writes;
 
     public OperationQueues(int partitions) {
         this.gains = Stream.generate(AtomicInteger::new).limit(partitions).toArray(AtomicInteger[]::new);
+        this.writes = Stream.generate(RunningWrites::new).limit(partitions).toArray(RunningWrites[]::new);
     }
 
     /** Gives a new record store the queue of its map and partition. */
     public void attach(GridRecordStore store) {
         int partition = store.getPartitionId();
-        store.use(queues.get(new Place(store.getName(), partition), place -> store.newQueue(gains[partition])));
+        store.use(queues.get(
+                new Place(store.getName(), partition), place -> store.newQueue(gains[partition], writes[partition])));
+    }
+
+    RunningWrites writesOf(int partition) {
+        return writes[partition];
     }
 
     /** Called on the thread of a partition that another member has owned until now. */

@@ -8,14 +8,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
-import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
-import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.Counter;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.fixture.ValueCall;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A partition is marked as migrating while a store waits for its commit, as at the beginning of a move. */
+/** A partition is marked as migrating while a store waits for its commit, as by a migration that has stopped waiting. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AtMostOnceTest {
@@ -59,17 +60,26 @@ class AtMostOnceTest {
         kv.set(key, "x");
     }
 
-    @Test
-    void a_processor_is_not_applied_twice() throws Exception {
-        assertUnknown(whileThePartitionMoves(
-                () -> kv.executeOnKey(key, entry -> entry.setValue(entry.getValue() + "!"))));
-        assertThat(rows()).containsExactly("x!");
+    @ParameterizedTest
+    @EnumSource
+    void a_call_that_depends_on_the_old_value_is_not_repeated(ValueCall call) throws Exception {
+        assertUnknown(whileThePartitionMoves(() -> call.on(kv, key)));
+        assertThat(rows()).isEqualTo(call.rows());
     }
 
-    @Test
-    void a_replace_that_was_applied_does_not_report_that_it_was_not() throws Exception {
-        assertUnknown(whileThePartitionMoves(() -> kv.replace(key, "x", "y")));
-        assertThat(rows()).containsExactly("y");
+    @ParameterizedTest
+    @EnumSource(names = {"PUT", "REMOVE", "PROCESSOR"})
+    void the_repair_of_a_backup_does_not_disturb_a_running_write(ValueCall call) throws Exception {
+        int partition = Partitions.of(member, key);
+        Future<?> answer = during(
+                () -> call.on(kv, key),
+                () -> Partitions.onPartitionThread(
+                        member, key, store -> Partitions.marks(member).trySetMigratingFlag(partition)));
+        assertThat(Partitions.marks(member).isMigrating(partition)).isTrue();
+        Partitions.clearMigrating(member, key);
+
+        assertThat(answer.get(30, SECONDS)).isEqualTo(call.answer());
+        assertThat(rows()).isEqualTo(call.rows());
     }
 
     @Test
@@ -99,8 +109,8 @@ class AtMostOnceTest {
     }
 
     @Test
-    void a_plain_put_is_repeated() throws Exception {
-        whileThePartitionMoves(() -> kv.put(key, "y")).get(30, SECONDS);
+    void a_set_is_repeated() throws Exception {
+        whileThePartitionMoves(Executors.callable(() -> kv.set(key, "y"))).get(30, SECONDS);
         assertThat(rows()).containsExactly("y");
     }
 
@@ -113,7 +123,7 @@ class AtMostOnceTest {
                         key,
                         store -> store.isLocked(Partitions.engine(member).toData(key))))
                 .isTrue();
-        partitions().clearMigratingFlag(Partitions.of(member, key));
+        Partitions.clearMigrating(member, key);
 
         commit.get(30, SECONDS);
         assertThat(kv.isLocked(key)).isFalse();
@@ -122,17 +132,21 @@ class AtMostOnceTest {
 
     private Future<?> whileThePartitionMoves(Callable<?> call) throws Exception {
         Future<?> result = beginMoveDuring(call);
-        partitions().clearMigratingFlag(Partitions.of(member, key));
+        Partitions.clearMigrating(member, key);
         return result;
     }
 
     private Future<?> beginMoveDuring(Callable<?> call) throws Exception {
+        return during(call, () -> Partitions.markMigrating(member, key));
+    }
+
+    private Future<?> during(Callable<?> call, Runnable mark) throws Exception {
         Future<?> result;
-        try (HeldRow held = HeldRow.of(grid.database(), SHARD, key)) {
+        try (HeldRow held = HeldRow.ofEveryWrite(grid.database(), SHARD)) {
             result = Partitions.inBackground(call);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
-            partitions().trySetMigratingFlag(Partitions.of(member, key));
+            mark.run();
             Partitions.expire(member, key);
             held.letGo();
         }
@@ -140,18 +154,13 @@ class AtMostOnceTest {
         return result;
     }
 
-    private PartitionStateManager partitions() {
-        return ((InternalPartitionServiceImpl) Partitions.engine(member).getPartitionService())
-                .getPartitionStateManager();
-    }
-
     private static void assertUnknown(Future<?> result) {
         assertThatThrownBy(() -> result.get(30, SECONDS))
-                .hasCauseInstanceOf(IndeterminateOperationStateException.class)
+                .hasRootCauseInstanceOf(IndeterminateOperationStateException.class)
                 .hasMessageContaining("[UNKNOWN PARTITION_MOVED]");
     }
 
     private List<String> rows() {
-        return grid.database().query(SHARD, "SELECT value FROM kv.entries WHERE key = '" + key + "'");
+        return Partitions.rows(grid.database(), key);
     }
 }

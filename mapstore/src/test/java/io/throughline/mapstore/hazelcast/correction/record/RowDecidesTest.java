@@ -9,7 +9,6 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
-import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.QueryCache;
@@ -378,16 +377,14 @@ class RowDecidesTest {
         withZeros(kind);
         int partition = Partitions.of(client, key);
         Node node = ((HazelcastInstanceProxy) grid.member(0)).getOriginal().node;
-        PartitionStateManager flags = node.partitionService.getPartitionStateManager();
         Executor onPartition =
                 task -> node.nodeEngine.getOperationService().execute(new PartitionTask(partition, task));
         Runnable interruption = () -> {
             await().during(Duration.ofMillis(200))
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> row(kind, key).contains("1"));
-            if (flags.trySetMigratingFlag(partition)) {
-                onPartition.execute(() -> flags.clearMigratingFlag(partition));
-            }
+            Partitions.markMigrating(grid.member(0), key);
+            onPartition.execute(() -> Partitions.clearMigrating(grid.member(0), key));
         };
 
         Throwable failure = catchThrowable(() -> racing(

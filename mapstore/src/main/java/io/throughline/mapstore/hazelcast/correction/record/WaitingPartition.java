@@ -1,0 +1,85 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.internal.partition.InternalPartition;
+import com.hazelcast.internal.partition.PartitionReplica;
+import com.hazelcast.internal.partition.PartitionReplicaInterceptor;
+import com.hazelcast.internal.partition.impl.InternalPartitionImpl;
+import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.operationexecutor.OperationRunner;
+import com.hazelcast.spi.impl.operationservice.Operation;
+import io.throughline.mapstore.hazelcast.access.HazelcastRuntime;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+
+/**
+ * An entry of the member's partition table that lets the running writes end before the partition migrates.
+ *
+ * <p>Hazelcast 5.7.0 marks a partition as migrating without regard to its stores, and checks the mark before each step of an operation
+ * ({@code StepSupplier.checkPreconditions}). A write that has just been stored then fails with a retryable error, before it has changed memory
+ * or published its event, and its caller sends it again. The second run finds the row that the first has written.
+ *
+ * <p><b>Invariant.</b> No write meets the mark between its store and its answer, unless its turn has lasted for
+ * {@link RunningWrites#PATIENCE_NANOS}. {@link AtMostOnce} covers that case. Hazelcast sets the mark for two purposes:
+ *
+ * <ul>
+ *   <li>A <i>migration</i> does not get it while writes are queued. The master then asks again, as it does whenever the mark is taken
+ *       ({@code BaseMigrationOperation.setActiveMigration}). Meanwhile the writes that have not begun are turned away, as the mark would do.
+ *   <li>The <i>repair of a backup</i> gets it at once, because a refused repair may not come back for seconds. The queued operations do
+ *       not see it. The partition stays here, and a write during the copy costs at most another repair, because Hazelcast reads the
+ *       replica's version before the entries ({@code PartitionReplicaSyncRequestOffloadable}).
+ * </ul>
+ *
+ * <p>As thread-safe as Hazelcast's, which sets and clears the mark on the partition thread.
+ */
+public final class WaitingPartition extends InternalPartitionImpl {
+
+    private final RunningWrites writes;
+    private final OperationRunner runner;
+    private volatile boolean repairsBackup;
+
+    private WaitingPartition(InternalPartition hazelcasts, RunningWrites writes, OperationRunner runner)
+            throws ReflectiveOperationException {
+        super(
+                hazelcasts.getPartitionId(),
+                (PartitionReplica) PrivateFields.get(InternalPartitionImpl.class, "localReplica", hazelcasts),
+                hazelcasts.getReplicasCopy(),
+                hazelcasts.version(),
+                (PartitionReplicaInterceptor)
+                        PrivateFields.get(InternalPartitionImpl.class, "interceptor", hazelcasts));
+        this.writes = writes;
+        this.runner = runner;
+    }
+
+    /**
+     * Must be called before the member joins, because each partition's runner keeps the entry that its first operation has found.
+     *
+     * @throws ReflectiveOperationException if this Hazelcast has other fields
+     */
+    public static void putInto(NodeEngineImpl engine, OperationQueues queues) throws ReflectiveOperationException {
+        OperationRunner[] runners =
+                engine.getOperationService().getOperationExecutor().getPartitionOperationRunners();
+        InternalPartition[] table = engine.getNode().partitionService.getInternalPartitions();
+        for (int partition = 0; partition < table.length; partition++) {
+            table[partition] = new WaitingPartition(table[partition], queues.writesOf(partition), runners[partition]);
+        }
+        if (!(engine.getNode().partitionService.getPartition(0, false) instanceof WaitingPartition)) {
+            throw new NoSuchFieldException("getInternalPartitions does not return the partition table itself");
+        }
+    }
+
+    /** A migration or a promotion asks from an operation, and a repair from a plain task. */
+    @Override
+    public boolean setMigrating() {
+        if (super.isMigrating()) {
+            return false;
+        }
+        boolean ofOwner = HazelcastRuntime.isRunningOnPartitionThread() && isLocal();
+        repairsBackup = ofOwner && !(runner.currentTask() instanceof Operation);
+        return (!ofOwner || repairsBackup || writes.mayMigrate(System.nanoTime())) && super.setMigrating();
+    }
+
+    @Override
+    public boolean isMigrating() {
+        return super.isMigrating() && !(repairsBackup && StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread());
+    }
+}

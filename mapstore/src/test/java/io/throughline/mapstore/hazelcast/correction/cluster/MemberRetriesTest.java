@@ -1,0 +1,190 @@
+package io.throughline.mapstore.hazelcast.correction.cluster;
+
+import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import com.hazelcast.client.config.RoutingMode;
+import com.hazelcast.cluster.Address;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.IndeterminateOperationStateException;
+import com.hazelcast.core.MemberLeftException;
+import com.hazelcast.map.IMap;
+import com.hazelcast.map.impl.operation.EntryOperation;
+import com.hazelcast.spi.impl.operationservice.impl.Invocation;
+import io.throughline.mapstore.fixture.EmbeddedGrid;
+import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.HeldRow;
+import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.fixture.ValueCall;
+import io.throughline.mapstore.hazelcast.Partitions;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.StreamSupport;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first member calls, and only the third is killed. */
+@ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
+class MemberRetriesTest {
+
+    private static final Duration SOON = Duration.ofMinutes(1);
+
+    private record Sent(String name, String key, Future<?> answer, List<String> rows) {}
+
+    private EmbeddedGrid grid;
+    private HazelcastInstance caller;
+    private HazelcastInstance client;
+    private IMap<String, String> kv;
+
+    @BeforeAll
+    void start(GridDatabase database) {
+        grid = EmbeddedGrid.start(database, 3, yaml -> yaml + "partitions: 127\nwrite: {timeout: 60s}\n");
+        caller = grid.member(0);
+        client = clientOf(caller);
+        kv = grid.kv();
+    }
+
+    @AfterAll
+    void stop() {
+        client.shutdown();
+        grid.close();
+    }
+
+    @Test
+    void a_stored_call_whose_owner_dies_before_its_answer_is_unknown_and_only_a_set_is_repeated() throws Exception {
+        grid.awaitSafe();
+        HazelcastInstance owner = grid.member(2);
+        IMap<String, String> passedOn = client.getMap("kv");
+        List<String> keys = grid.keysOf(owner, "lost-");
+        keys.forEach(key -> kv.set(key, ValueCall.BEFORE));
+        Iterator<String> free = keys.iterator();
+        String absent = free.next();
+        kv.delete(absent);
+
+        List<Sent> calls = new ArrayList<>();
+        Sent set;
+        try (HeldRow first = HeldRow.ofEveryWrite(grid.database(), SHARD);
+                HeldRow second = HeldRow.ofEveryWrite(grid.database(), "shard-2")) {
+            for (ValueCall call : ValueCall.values()) {
+                String key = free.next();
+                calls.add(unanswered(owner, call.name(), key, () -> call.on(kv, key), call.rows()));
+            }
+            calls.add(unanswered(owner, "putIfAbsent", absent, () -> kv.putIfAbsent(absent, "y"), List.of("y")));
+            String ofClient = free.next();
+            calls.add(unanswered(
+                    owner, "passed on", ofClient, () -> ValueCall.PROCESSOR.on(passedOn, ofClient), List.of("x!")));
+            String ofMany = free.next();
+            calls.add(unanswered(owner, "executeOnKeys", ofMany, () -> exclaim(kv, ofMany), List.of("x!")));
+            String blind = free.next();
+            set = unanswered(owner, "set", blind, Executors.callable(() -> kv.set(blind, "y")), List.of("y"));
+            first.letGo();
+            second.letGo();
+        }
+        calls.forEach(call -> Partitions.awaitOperations(owner, call.key(), 0));
+
+        grid.kill(owner);
+
+        SoftAssertions all = new SoftAssertions();
+        for (Sent call : calls) {
+            all.assertThat(catchThrowable(() -> call.answer().get(60, SECONDS)))
+                    .as(call.name())
+                    .hasStackTraceContaining(IndeterminateOperationStateException.class.getName() + ": [UNKNOWN ");
+            all.assertThat(Partitions.rows(grid.database(), call.key()))
+                    .as(call.name())
+                    .isEqualTo(call.rows());
+        }
+        all.assertAll();
+        set.answer().get(60, SECONDS);
+        assertThat(kv.get(set.key())).isEqualTo("y");
+    }
+
+    private static Object exclaim(IMap<String, String> map, String key) {
+        return map.executeOnKeys(Set.of(key), entry -> entry.setValue(entry.getValue() + "!"));
+    }
+
+    /** Makes a call, and has its owner drop the answer, as if the owner had died just before it. */
+    private static Sent unanswered(
+            HazelcastInstance owner, String name, String key, Callable<?> call, List<String> rows) {
+        Future<?> answer = Partitions.inBackground(call);
+        Partitions.awaitOperations(owner, key, 1);
+        Partitions.onPartitionThread(
+                owner,
+                key,
+                store ->
+                        store.getOffloadedOperations().iterator().next().setOperationResponseHandler((same, no) -> {}));
+        return new Sent(name, key, answer, rows);
+    }
+
+    private HazelcastInstance clientOf(HazelcastInstance member) {
+        Address address = member.getCluster().getLocalMember().getAddress();
+        return grid.newClient(config -> config.setProperty("hazelcast.client.shuffle.member.list", "false")
+                .getNetworkConfig()
+                .setAddresses(List.of(address.getHost() + ":" + address.getPort()))
+                .getClusterRoutingConfig()
+                .setRoutingMode(RoutingMode.SINGLE_MEMBER));
+    }
+
+    /** Hazelcast starts a retry for each sign that an earlier target has left, and one of them may come late. */
+    @ParameterizedTest(name = "at member {0}")
+    @ValueSource(ints = {0, 1})
+    void a_call_that_was_turned_away_is_sent_again_but_not_by_a_late_retry(int member) throws Exception {
+        grid.awaitSafe();
+        HazelcastInstance owner = grid.member(member);
+        String key = grid.keyOn(owner, SHARD);
+        kv.set(key, ValueCall.BEFORE);
+        long before = Partitions.operationsRun(owner, key);
+        Partitions.markMigrating(owner, key);
+
+        Future<String> answer;
+        try (HeldRow held = HeldRow.ofEveryWrite(grid.database(), SHARD)) {
+            answer = Partitions.inBackground(() -> ValueCall.PROCESSOR.on(kv, key));
+            await().atMost(SOON).until(() -> Partitions.operationsRun(owner, key) > before + 2);
+            Partitions.clearMigrating(owner, key);
+            Partitions.awaitOperations(owner, key, 1);
+            Invocation<?> call = processorsInvocation();
+            long id = call.op.getCallId();
+
+            Method tell = Invocation.class.getDeclaredMethod("notifyError", Object.class);
+            tell.setAccessible(true);
+            tell.invoke(call, new MemberLeftException("an earlier target"));
+
+            // Each try has a new id, and a retry comes within 500 ms.
+            await().during(Duration.ofSeconds(1)).until(() -> call.op.getCallId() == id);
+            held.letGo();
+        }
+
+        assertThat(answer.get(60, SECONDS)).isEqualTo("x");
+        assertThat(Partitions.rows(grid.database(), key)).containsExactly("x!");
+    }
+
+    private Invocation<?> processorsInvocation() {
+        return StreamSupport.stream(
+                        Partitions.engine(caller)
+                                .getOperationService()
+                                .getInvocationRegistry()
+                                .spliterator(),
+                        false)
+                .filter(call -> call.op instanceof EntryOperation)
+                .findAny()
+                .orElseThrow();
+    }
+}
