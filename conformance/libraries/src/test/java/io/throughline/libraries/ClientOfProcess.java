@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.mybatis.caches.hazelcast.AbstractHazelcastCache;
 import org.springframework.session.MapSession;
 import org.springframework.session.hazelcast.HazelcastIndexedSessionRepository;
+import org.springframework.util.FileSystemUtils;
 
 /** A client of grid-member.jar. At first, the member has only the jars and the packages that docs/guides/libraries.md asks for. */
 final class ClientOfProcess implements Deployment {
@@ -45,6 +46,8 @@ final class ClientOfProcess implements Deployment {
             AbstractHazelcastCache.class,
             HazelcastClusterManager.class);
 
+    private static final Path HOME = Path.of("target", "member");
+
     private final Site site;
     private final int port = PortClaims.untilExit(1).get(0);
     private @Nullable MemberProcess member;
@@ -52,6 +55,8 @@ final class ClientOfProcess implements Deployment {
 
     ClientOfProcess(Site site) throws IOException, InterruptedException, URISyntaxException {
         this.site = site;
+        // A member appends to the log of an earlier run.
+        FileSystemUtils.deleteRecursively(HOME);
         Files.writeString(
                 DropInFolder.init(site, port),
                 "allowed-packages: [org.springframework.session, io.github.bucket4j]\n",
@@ -89,7 +94,7 @@ final class ClientOfProcess implements Deployment {
     @Override
     public HazelcastInstance start() {
         member = MemberProcess.builder(site.folder())
-                .home(Path.of("target", "member"))
+                .home(HOME)
                 .classPath(List.of(DropInFolder.MEMBER_JAR))
                 .port(port)
                 .jvmOption("-XX:TieredStopAtLevel=1")
@@ -102,6 +107,10 @@ final class ClientOfProcess implements Deployment {
                 .setEnabled(false);
         client = HazelcastClient.newHazelcastClient(config);
         return client;
+    }
+
+    List<String> memberLog() throws IOException {
+        return Files.readAllLines(Objects.requireNonNull(member).log());
     }
 
     @Override

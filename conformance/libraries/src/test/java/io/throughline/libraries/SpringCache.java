@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.SimpleKey;
 
-/** Spring's caches, whose times to live are in maps.yaml. */
+/** Spring's caches, whose times to live are in maps.yaml. The passwords and the searches have none. */
 final class SpringCache implements Library {
 
     private record Greeting(String text) implements Serializable {}
@@ -22,11 +22,15 @@ final class SpringCache implements Library {
 
     private final Cache rates;
     private final Cache greetings;
+    private final Cache passwords;
+    private final Cache searches;
 
     SpringCache(HazelcastInstance hazelcast) {
         HazelcastCacheManager caches = new HazelcastCacheManager(hazelcast);
         rates = Objects.requireNonNull(caches.getCache("rates"));
         greetings = Objects.requireNonNull(caches.getCache("greetings"));
+        passwords = Objects.requireNonNull(caches.getCache("passwords"));
+        searches = Objects.requireNonNull(caches.getCache("searches"));
     }
 
     @Override
@@ -35,6 +39,8 @@ final class SpringCache implements Library {
         greetings.put("nobody", null);
         greetings.put("evicted", HELLO);
         assertThat(greetings.get(ARGUMENTS, () -> HELLO)).isEqualTo(HELLO);
+        assertThat(passwords.get("ada", () -> "old")).isEqualTo("old");
+        assertThat(searches.get(new SimpleKey("tea", 1), () -> 7)).isEqualTo(7);
     }
 
     @Override

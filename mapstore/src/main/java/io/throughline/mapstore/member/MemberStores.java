@@ -11,6 +11,7 @@ import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.feature.caches.EndlessCaches;
 import io.throughline.mapstore.feature.combining.Combining;
 import io.throughline.mapstore.feature.earlier.EarlierClients;
 import io.throughline.mapstore.feature.excuses.ExcusedBackups;
@@ -96,6 +97,7 @@ public final class MemberStores implements AutoCloseable {
         HeapGuard heap = new HeapGuard(core);
         this.feeds = new ChangeFeeds(core);
         this.loads = new Loading(core, heap::isShortOfRoom, feeds::haveBegun);
+        EndlessCaches caches = new EndlessCaches(core);
         this.features = List.of(
                 transport == null ? new Feature() {} : new Security(core, transport),
                 objects,
@@ -108,7 +110,8 @@ public final class MemberStores implements AutoCloseable {
                 new EarlierClients(core),
                 new Refreshing(member),
                 new Combining(core),
-                new StoredCalls(core),
+                caches,
+                new StoredCalls(core, caches::beforeGets),
                 new InterceptedMaps(core),
                 new MemberInventory(core, map -> MemoryOnlyMaps.reports(member, config, map)),
                 new NearCacheSupport(core));

@@ -39,11 +39,13 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings({"rawtypes", "unchecked"}) // Hazelcast's query classes use raw types.
 final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
 
+    final Runnable beforeGet;
     private final StoredCalls calls;
 
-    private MemberCalls(String name, MapService service, NodeEngineImpl engine, StoredCalls calls) {
+    private MemberCalls(String name, MapService service, NodeEngineImpl engine, StoredCalls calls, Runnable beforeGet) {
         super(name, service, engine, engine.getConfig().findMapConfig(name));
         this.calls = calls;
+        this.beforeGet = beforeGet;
     }
 
     /** @throws ReflectiveOperationException if this Hazelcast has other fields */
@@ -52,7 +54,8 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
             NodeEngineImpl engine,
             java.util.function.Predicate<String> maps,
             StoredCalls calls,
-            PartitionCalls partitions)
+            PartitionCalls partitions,
+            Function<String, Runnable> beforeGets)
             throws ReflectiveOperationException {
         MapService service = engine.getService(MapService.SERVICE_NAME);
         hooks.wrapProxies(hazelcasts -> new RemoteService() {
@@ -62,7 +65,8 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
                 if (!maps.test(name)) {
                     return checked;
                 }
-                MemberCalls<?, ?> own = partitions.watch(new MemberCalls<>(name, service, engine, calls));
+                MemberCalls<?, ?> own =
+                        partitions.watch(new MemberCalls<>(name, service, engine, calls, beforeGets.apply(name)));
                 return checked instanceof NearCachedMapProxyImpl
                         ? partitions.watch(new NearCachedMemberCalls<>(own, engine))
                         : own;
@@ -84,6 +88,18 @@ final class MemberCalls<K, V> extends MapProxyImpl<K, V> {
         }
         incrementOtherOperationsStat();
         return calls.call(name, fromRows);
+    }
+
+    @Override
+    protected Object getInternal(Object key) {
+        beforeGet.run();
+        return super.getInternal(key);
+    }
+
+    @Override
+    protected InternalCompletableFuture<Data> getAsyncInternal(Object key) {
+        beforeGet.run();
+        return super.getAsyncInternal(key);
     }
 
     @Override

@@ -31,6 +31,18 @@ final class NearCachedMemberCalls<K, V> extends NearCachedMapProxyImpl<K, V> {
     }
 
     @Override
+    protected V getInternal(Object key) {
+        wholeMap.beforeGet.run();
+        return super.getInternal(key);
+    }
+
+    @Override
+    protected InternalCompletableFuture<Data> getAsyncInternal(Object key) {
+        wholeMap.beforeGet.run();
+        return super.getAsyncInternal(key);
+    }
+
+    @Override
     public int size() {
         return wholeMap.size();
     }

@@ -70,12 +70,15 @@ public final class StoredCalls implements Feature {
     private final ExecutorService clientThreads;
     private final QueryCacheRepairs repairs;
     private final UnopenedMaps unopened;
+    private final Function<String, Runnable> beforeGets;
 
     /** Building a table's SQL takes a tenth as long as a query that finds a few rows. */
     private final Cache<GridMapConfig, Table> tables =
             Caffeine.newBuilder().maximumSize(1_000).executor(Runnable::run).build();
 
-    public StoredCalls(MemberCore core) {
+    /** @param beforeGets gives what a member's own {@code IMap} of that name runs before each get */
+    public StoredCalls(MemberCore core, Function<String, Runnable> beforeGets) {
+        this.beforeGets = beforeGets;
         this.patches = core.patches();
         this.engine = core.member().engine();
         this.context = engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
@@ -111,7 +114,7 @@ public final class StoredCalls implements Feature {
         patches.installBeforeJoin(Patch.WHOLE_MAP_CALLS, hooks -> {
             hooks.context().wrapQueriesOfTransactions(hazelcasts -> new StoredQueryEngine(this, hazelcasts));
             PartitionCalls partitions = new PartitionCalls(engine, this::isWritable);
-            MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions);
+            MemberCalls.putInto(hooks.maps(), engine, config.storedMaps(), this, partitions, beforeGets);
             hooks.messages().add(ClientMessages.Stage.PARTITION_WRITES, partitions);
             hooks.messages().add(ClientMessages.Stage.WHOLE_MAP_CALLS, new ClientCalls(engine.getNode(), this));
             if (hasPlainMaps()) {
