@@ -9,21 +9,25 @@
   </parent>
   <artifactId>throughline-spring-boot-starter</artifactId>
   <name>Throughline Spring Boot starter</name>
-  <description>The grid in an application of Spring Boot 3.5 or 4: as a client or a member, with health, metrics and caches.</description>
+  <description>The grid in an application of Spring Boot 3.2 to 4: as a client or a member, with health, metrics and caches.</description>
 
   <properties>
     <module.internal>false</module.internal>
     <boot-3.version>3.5.16</boot-3.version>
     <boot-4.version>4.2.0</boot-4.version>
     <reactor.version>3.9.0</reactor.version>
+    <!-- An old line with long-term support. The spares meet the application's own parts of Jackson, which may be newer but hardly older. -->
+    <spare-jackson.version>2.18.13</spare-jackson.version>
   </properties>
 
   <dependencies>
-    <!-- Without Flyway: Boot 3.5 would run it on any DataSource that the application has. -->
     <dependency><groupId>io.throughline</groupId><artifactId>grid-client</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
+    <!-- The application's, or else the spares below. -->
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><scope>provided</scope></dependency>
+    <!-- Boot's actuator names an older version for this part of Micrometer. -->
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-commons</artifactId><version>${micrometer.version}</version><scope>provided</scope></dependency>
     <!-- The application brings Boot, in its own version. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${boot-3.version}</version><scope>provided</scope></dependency>
     <dependency>
@@ -58,6 +62,29 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <!-- The jars that SpareJackson reads. Each has its licence notices inside. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>spare-jackson</id>
+            <phase>generate-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${spare-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${spare-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${spare-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>${spare-jackson.version}</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${spare-jackson.version}</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/throughline</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
@@ -88,7 +115,10 @@
                 <classpathDependencyExclude>org.apache.logging.log4j:*</classpathDependencyExclude>
                 <classpathDependencyExclude>org.yaml:*</classpathDependencyExclude>
                 <classpathDependencyExclude>jakarta.annotation:*</classpathDependencyExclude>
+                <!-- Boot 4 has none of these, so the caches take the spares. -->
+                <classpathDependencyExclude>com.fasterxml.jackson.datatype:*</classpathDependencyExclude>
               </classpathDependencyExcludes>
+              <excludedGroups>whole-jackson,${tests.without}</excludedGroups>
               <additionalClasspathDependencies>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${boot-4.version}</version></additionalClasspathDependency>
                 <additionalClasspathDependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-hazelcast</artifactId><version>${boot-4.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></additionalClasspathDependency>

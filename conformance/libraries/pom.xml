@@ -21,6 +21,11 @@
       <groupId>io.throughline</groupId><artifactId>grid-member</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- SpringApplicationsIT builds applications against the starter and its bundles, which must be built first too. -->
+    <dependency>
+      <groupId>io.throughline</groupId><artifactId>throughline-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
 
@@ -81,7 +86,10 @@
             <id>packaged</id>
             <phase>integration-test</phase>
             <goals><goal>test</goal></goals>
-            <configuration><includes><include>**/*IT.java</include></includes></configuration>
+            <configuration>
+              <includes><include>**/*IT.java</include></includes>
+              <systemPropertyVariables><throughline.version>${project.version}</throughline.version></systemPropertyVariables>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -45,11 +45,6 @@ final class GridFailureAnalyzer implements FailureAnalyzer {
                     : "It may be stored: read the key, or write it again. docs/reference/errors.md has more on "
                             + operation.code() + ".";
         }
-        if (cause instanceof NoClassDefFoundError missing
-                && String.valueOf(missing.getMessage()).contains("flywaydb")) {
-            return "throughline.yaml has a migration section, for which a member needs Flyway. Add the dependency"
-                    + " org.flywaydb:flyway-database-postgresql, or take the section out: the member only checks the tables then.";
-        }
         return null;
     }
 

@@ -2,7 +2,7 @@ package io.throughline.spring;
 
 import com.hazelcast.instance.BuildInfoProvider;
 
-/** Whether the Hazelcast on the class path is the grid's. Boot manages its version, and 3.5 and 4.0 bring an older one. */
+/** Whether the Hazelcast on the class path is the grid's. Boot manages its version, and brings an older one up to 4.0. */
 final class HazelcastVersion {
 
     private static final String NEEDED = "5.7";

@@ -32,7 +32,7 @@ import org.springframework.util.StringUtils;
  * maps first, then the Hazelcast instance, with which a member hands its partitions over, and its connections to the shards last.
  */
 @AutoConfiguration(
-        // Which leave it at the instance that is made here: Boot 3.5's, and Boot 4's.
+        // Which leave it at the instance that is made here: Boot 3's, and Boot 4's.
         beforeName = {
             "org.springframework.boot.autoconfigure.hazelcast.HazelcastAutoConfiguration",
             "org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration"

@@ -4,14 +4,19 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.HazelcastInstance;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -59,6 +64,31 @@ abstract class ExpiringCachesContract {
         assertThat(grid.one("""
                         SELECT string_agg(coalesce(round(extract(epoch FROM expires_at - written_at) / 60)::text, 'never'), ' ')
                         FROM codes.entries WHERE map = ?""", name).split(" ")).containsExactly(minutes, minutes, minutes, minutes);
+    }
+
+    @Test
+    void a_cache_for_which_no_time_was_chosen_gets_one_warning() {
+        Logger logger = (Logger) LoggerFactory.getLogger("io.throughline.spring.cache");
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        try (ConfigurableApplicationContext other = grid.run(
+                Application.class,
+                "--throughline.cache.maps=codes-*",
+                "--throughline.cache.time-to-live.codes-short=1h",
+                "--throughline.cache.time-to-live[codes-kept*]=0")) {
+            logger.addAppender(log);
+            Stream.of("codes-short", "codes-kept-1", "codes-endless", "codes-endless")
+                    .forEach(other.getBean(CacheManager.class)::getCache);
+            cache("codes-with-default");
+        } finally {
+            logger.detachAppender(log);
+        }
+
+        assertThat(log.list)
+                .map(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .contains("throughline.cache.time-to-live[codes-endless]");
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.throughline.mapstore.RefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +82,15 @@ class StartFailuresTest {
                 .contains("Description: Hazelcast 5.5.0 is on the class path, and the grid needs 5.7.")
                 .contains("<hazelcast.version>5.7.0</hazelcast.version>", "extra[\"hazelcast.version\"] = \"5.7.0\"")
                 .contains("<dependencyManagement>", "<artifactId>hazelcast</artifactId><version>5.7.0</version>");
+    }
+
+    @Test
+    void a_boot_before_3_2() {
+        Stream.of("3.2.0", "3.10.1", "4.0.0-M1", null).forEach(BootVersion::check);
+
+        for (String old : List.of("2.7.18", "3.0.13", "3.1.12")) {
+            assertThatThrownBy(() -> BootVersion.check(old)).hasMessageContainingAll(old, "needs 3.2 or newer");
+        }
     }
 
     @Test

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -42,6 +44,8 @@ final class CacheJson {
     private static JsonMapper.Builder plain() {
         return JsonMapper.builder()
                 .findAndAddModules()
+                // The search above misses them if they are spares. Jackson ignores a module that it has already.
+                .addModules(new Jdk8Module(), new JavaTimeModule())
                 .addModule(new SimpleModule("throughline-cache")
                         .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
                         .addSerializer(Iterator.class, new SingleUse())

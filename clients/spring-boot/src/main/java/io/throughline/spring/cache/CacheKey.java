@@ -21,13 +21,7 @@ final class CacheKey {
 
     private CacheKey() {}
 
-    static Object of(@Nullable Object... parameters) {
-        return parameters.length == 1 && parameters[0] != null && !(parameters[0] instanceof Collection)
-                ? parameters[0]
-                : Arrays.asList(parameters);
-    }
-
-    /** @param key a parameter, what {@link #of} made of several, or what {@code key = "…"} says */
+    /** @param key a parameter, a list of several, or what {@code key = "…"} says */
     static String text(String cache, Object key) {
         if (key instanceof SimpleKey several) {
             return text(cache, parameters(several));

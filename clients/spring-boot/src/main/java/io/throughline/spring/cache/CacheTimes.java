@@ -49,6 +49,12 @@ record CacheTimes(Duration byDefault, Map<String, Duration> byName) {
         return time;
     }
 
+    /** Tells whether the application has chosen a time for a cache. A 0 counts only under the cache's name or pattern. */
+    boolean isGiven(String cache) {
+        return !byDefault.isZero()
+                || byName.keySet().stream().anyMatch(pattern -> PatternMatchUtils.simpleMatch(pattern, cache));
+    }
+
     static String property(String name) {
         return PROPERTY + "[" + name + "]";
     }

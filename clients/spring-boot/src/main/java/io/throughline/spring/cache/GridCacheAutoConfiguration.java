@@ -2,10 +2,14 @@ package io.throughline.spring.cache;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.client.ResilientGrid;
-import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.StartRefusedException;
 import io.throughline.spring.ThroughlineAutoConfiguration;
 import io.throughline.spring.ThroughlineProperties;
+import java.lang.reflect.InvocationTargetException;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -25,6 +29,8 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Caches for {@code @EnableCaching}, where {@code throughline.cache.maps} names any; else they are left to Boot. */
@@ -38,23 +44,45 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnMissingBean(CacheManager.class)
 public class GridCacheAutoConfiguration {
 
+    /** A class literal would load it without the {@link SpareJackson}. */
+    private static final String MANAGER = "io.throughline.spring.cache.GridCacheManager";
+
     @Bean
-    GridCacheManager cacheManager(
-            ResilientGrid grid, ThroughlineProperties properties, ObjectProvider<HazelcastInstance> hazelcast) {
-        return new GridCacheManager(
-                grid,
-                new GridConfigReader().readWithoutLogin(properties.file()),
-                properties.cache().maps(),
-                new CacheTimes(
-                        properties.cache().defaultTimeToLive(),
-                        properties.cache().timeToLive()),
-                SingletonSupplier.of(hazelcast::getObject)::obtain);
+    GridCaches cacheManager(
+            ResilientGrid grid, ThroughlineProperties properties, ObjectProvider<HazelcastInstance> hazelcast)
+            throws ReflectiveOperationException {
+        Supplier<HazelcastInstance> instance = SingletonSupplier.of(hazelcast::getObject)::obtain;
+        try {
+            Class<?> manager = ClassUtils.forName(MANAGER, SpareJackson.ifNeeded());
+            return (GridCaches) ReflectionUtils.accessibleConstructor(
+                            manager, ResilientGrid.class, ThroughlineProperties.class, Supplier.class)
+                    .newInstance(grid, properties, instance);
+        } catch (InvocationTargetException failed) {
+            throw failed.getCause() instanceof LinkageError unfit ? unfitJackson(unfit) : unchecked(failed);
+        } catch (LinkageError unfit) {
+            throw unfitJackson(unfit);
+        }
+    }
+
+    private static RuntimeException unchecked(InvocationTargetException failed) {
+        return failed.getCause() instanceof RuntimeException cause
+                ? cause
+                : new IllegalStateException(failed.getCause());
+    }
+
+    private static StartRefusedException unfitJackson(LinkageError cause) {
+        return new StartRefusedException(
+                "The caches of throughline.cache.maps need Jackson 2.15 or newer, and the application's is older or incomplete ("
+                        + cause
+                        + "). Add the dependencies jackson-datatype-jdk8 and jackson-datatype-jsr310 of the group"
+                        + " com.fasterxml.jackson.datatype, and give all parts of Jackson 2 the same version.",
+                cause);
     }
 
     /** Keys and results need more than a cache manager is told: all parameters, and what the method returns. */
     @Bean
     @ConditionalOnMissingBean
-    CachingConfigurer throughlineCaching(GridCacheManager caches, ObjectProvider<CacheErrorHandler> errors) {
+    CachingConfigurer throughlineCaching(GridCaches caches, ObjectProvider<CacheErrorHandler> errors) {
         return new CachingConfigurer() {
             @Override
             public CacheResolver cacheResolver() {
@@ -63,7 +91,10 @@ public class GridCacheAutoConfiguration {
 
             @Override
             public KeyGenerator keyGenerator() {
-                return (target, method, parameters) -> CacheKey.of(parameters);
+                return (target, method, parameters) ->
+                        parameters.length == 1 && parameters[0] != null && !(parameters[0] instanceof Collection)
+                                ? parameters[0]
+                                : Arrays.asList(parameters);
             }
 
             @Override
@@ -82,7 +113,7 @@ public class GridCacheAutoConfiguration {
     /** Does the same for what the installer cannot replace: AspectJ's aspect, and an application's subclass of the interceptor. */
     @Bean
     SmartInitializingSingleton throughlineCacheResolverInstaller(
-            GridCacheManager caches, ObjectProvider<CacheAspectSupport> aspects) {
+            GridCaches caches, ObjectProvider<CacheAspectSupport> aspects) {
         return () -> aspects.stream()
                 .filter(aspect -> !(aspect instanceof TypedCacheInterceptor))
                 .forEach(aspect -> aspect.setCacheResolver(new TypedCacheResolver(

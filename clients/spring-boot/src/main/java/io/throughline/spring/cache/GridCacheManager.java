@@ -5,6 +5,8 @@ import io.throughline.client.ResilientGrid;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.spring.ThroughlineProperties;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +15,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.cache.CacheManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.util.PatternMatchUtils;
 
 /** The maps that {@code throughline.cache.maps} names, each as the cache of its name. Thread-safe. */
-final class GridCacheManager implements CacheManager {
+final class GridCacheManager implements GridCaches {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GridCacheManager.class);
 
     private final ResilientGrid grid;
     private final GridConfig config;
@@ -33,19 +39,17 @@ final class GridCacheManager implements CacheManager {
     private final ThreadLocal<@Nullable Caller> currentMethod = new ThreadLocal<>();
 
     /**
-     * @param maps names, and patterns whose caches are opened at their first use
+     * Opens the caches that are named in full. Those of a pattern are opened at their first use.
+     *
      * @throws GridConfigException if throughline.yaml lacks one of the named maps, or a time to live cannot be kept
      */
-    GridCacheManager(
-            ResilientGrid grid,
-            GridConfig config,
-            List<String> maps,
-            CacheTimes times,
-            Supplier<HazelcastInstance> hazelcast) {
+    GridCacheManager(ResilientGrid grid, ThroughlineProperties properties, Supplier<HazelcastInstance> hazelcast) {
+        JsonRows.tryJackson();
         this.grid = grid;
-        this.config = config;
-        this.maps = maps;
-        this.times = times;
+        this.config = new GridConfigReader().readWithoutLogin(properties.file());
+        this.maps = properties.cache().maps();
+        this.times = new CacheTimes(
+                properties.cache().defaultTimeToLive(), properties.cache().timeToLive());
         this.hazelcast = hazelcast;
         this.copies = new SerializedCopies(hazelcast);
         maps.stream().filter(name -> !name.contains("*")).forEach(name -> caches.put(name, open(name)));
@@ -75,11 +79,20 @@ final class GridCacheManager implements CacheManager {
     private GridCache open(String name) {
         GridMapConfig map = config.map(name)
                 .orElseThrow(() -> new GridConfigException("throughline.cache.maps: " + config.missing(name)));
-        return new GridCache(grid, map, times.of(map), hazelcast, copies, currentMethod);
+        GridCache cache = new GridCache(grid, map, times.of(map), hazelcast, copies, currentMethod);
+        if (!times.isGiven(name)) {
+            LOG.warn(
+                    "The cache '{}' has no time to live. It is stored, so it keeps its old answers after a restart, even if the"
+                            + " application's database has been restored or reset. Set {} to a time such as 1h, or to 0 if you want"
+                            + " that. Without the line throughline.cache.maps, Spring Boot keeps the caches in memory.",
+                    name,
+                    CacheTimes.property(name));
+        }
+        return cache;
     }
 
     /** A wildcard stands only for maps that the grid stores, so that another cache manager can serve the rest. */
-    boolean serves(String name) {
+    private boolean serves(String name) {
         return caches.containsKey(name)
                 || (maps.stream().anyMatch(pattern -> PatternMatchUtils.simpleMatch(pattern, name))
                         && config.map(name).isPresent());
@@ -95,13 +108,15 @@ final class GridCacheManager implements CacheManager {
         return new TreeSet<>(caches.keySet());
     }
 
-    /** Holds the annotated method for which a thread is calling a cache; see {@link MethodCache}. */
-    ThreadLocal<@Nullable Caller> currentMethod() {
-        return currentMethod;
+    @Override
+    public Cache typed(Cache cache, CacheOperationInvocationContext<?> call) {
+        return cache instanceof MethodCache || !serves(cache.getName())
+                ? cache
+                : new MethodCache(cache, currentMethod, Caller.of(call));
     }
 
-    /** Returns the caches that a method's annotation names. */
-    List<GridCache> resolve(CacheOperationInvocationContext<?> call) {
+    @Override
+    public List<GridCache> resolve(CacheOperationInvocationContext<?> call) {
         return call.getOperation().getCacheNames().stream().map(this::require).toList();
     }
 

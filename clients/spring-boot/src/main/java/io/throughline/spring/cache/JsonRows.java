@@ -5,6 +5,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,16 @@ final class JsonRows {
     private static final String GUARD = "1" + "0".repeat(1000) + ",";
 
     private final ObjectMapper typed = CacheJson.typed(new ResultClasses());
+
+    /** Takes a sample through all three forms, so that a Jackson that is too old throws its {@link LinkageError} at the start. */
+    static void tryJackson() {
+        List<Object> sample = List.of(1L, new BigDecimal("9.90"), Instant.EPOCH.atZone(ZoneId.of("Europe/Berlin")));
+        try {
+            var unused = new JsonRows().write(sample, CacheJson.PLAIN.constructType(Object.class));
+        } catch (NotCacheableException byModuleOfApplication) {
+            // Each real result is checked in the same way, and gets its own warning.
+        }
+    }
 
     String write(@Nullable Object result, JavaType type) throws NotCacheableException {
         Optional<String> plain = plain(result, type);

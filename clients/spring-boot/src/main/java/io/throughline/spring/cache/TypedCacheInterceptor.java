@@ -20,9 +20,9 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class TypedCacheInterceptor extends CacheInterceptor {
 
-    private final transient Supplier<GridCacheManager> caches;
+    private final transient Supplier<GridCaches> caches;
 
-    private TypedCacheInterceptor(CacheInterceptor original, Supplier<GridCacheManager> caches) {
+    private TypedCacheInterceptor(CacheInterceptor original, Supplier<GridCaches> caches) {
         this.caches = caches;
         // Suppliers, because the application's configurer must not be created this early.
         configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
@@ -44,7 +44,7 @@ final class TypedCacheInterceptor extends CacheInterceptor {
                 return bean;
             }
             TypedCacheInterceptor typed = new TypedCacheInterceptor(
-                    (CacheInterceptor) bean, SingletonSupplier.of(() -> beans.getBean(GridCacheManager.class)));
+                    (CacheInterceptor) bean, SingletonSupplier.of(() -> beans.getBean(GridCaches.class)));
             typed.setBeanFactory(beans);
             return typed;
         }

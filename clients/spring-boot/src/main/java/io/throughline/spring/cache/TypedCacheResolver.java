@@ -6,18 +6,12 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 
 /** Lets another resolver choose a method's caches, and makes the grid's caches among them read what the method returns. */
-record TypedCacheResolver(GridCacheManager caches, CacheResolver resolver) implements CacheResolver {
+record TypedCacheResolver(GridCaches caches, CacheResolver resolver) implements CacheResolver {
 
     @Override
     public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> call) {
         return resolver.resolveCaches(call).stream()
-                .map(cache -> typed(cache, call))
+                .map(cache -> caches.typed(cache, call))
                 .toList();
-    }
-
-    private Cache typed(Cache cache, CacheOperationInvocationContext<?> call) {
-        return cache instanceof MethodCache || !caches.serves(cache.getName())
-                ? cache
-                : new MethodCache(cache, caches.currentMethod(), Caller.of(call));
     }
 }

@@ -52,6 +52,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /** Which results become rows, and what this release and the one before read from them. */
+@Tag("whole-jackson")
 class JsonRowsTest {
 
     /** The mapper of the starter in release 25e2933. */

@@ -1,0 +1,2 @@
+-- This fails in any database but the application's own.
+DELETE FROM orders;
