@@ -21,6 +21,8 @@
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>resilient-map</artifactId></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>provided</scope></dependency>
+    <!-- src/bundle/pom.xml says why this is named here too. -->
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>grid-member</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.throughline</groupId><artifactId>local-members</artifactId><scope>test</scope></dependency>

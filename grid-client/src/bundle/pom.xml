@@ -8,5 +8,7 @@
 
   <dependencies>
     <dependency><groupId>io.throughline</groupId><artifactId>mapstore</artifactId><version>${project.version}</version></dependency>
+    <!-- Maven prefers the nearest version. If this came only through mapstore, its parts could get the versions of another library. -->
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
   </dependencies>
 </project>
