@@ -33,6 +33,9 @@ public final class JoinAttempts {
     private final Map<Address, String> givenUp = new ConcurrentHashMap<>();
     private volatile boolean started;
 
+    /** A refused member shuts down, and forgets that it is the master before it forgets that it has joined ({@code resetJoinState}). */
+    private volatile boolean refused;
+
     public JoinAttempts(Node node) {
         this.node = node;
     }
@@ -52,9 +55,9 @@ public final class JoinAttempts {
 
     /** Tells whether this member has founded a cluster in spite of a refusal, or of what may be one. It must then serve nobody. */
     public boolean isShutOut() {
-        return !started
-                && node.isMaster()
-                && (!givenUp.isEmpty() || latest.values().stream().anyMatch(Attempt::wasHungUpOn));
+        boolean founded = !started && node.isMaster();
+        return refused
+                || (founded && (!givenUp.isEmpty() || latest.values().stream().anyMatch(Attempt::wasHungUpOn)));
     }
 
     /** @throws StartRefusedException if the member is shut out */
@@ -65,6 +68,7 @@ public final class JoinAttempts {
                         .toList()
                 : List.of();
         if (!obstacles.isEmpty()) {
+            refused = true;
             throw new StartRefusedException(
                     "this member cannot join " + String.join(". It cannot join ", obstacles)
                             + ". Compare the block security, the authority and the member certificate on both. If that address belongs to another grid,"
