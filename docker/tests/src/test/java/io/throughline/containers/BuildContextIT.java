@@ -48,6 +48,8 @@ class BuildContextIT {
             return files.filter(file -> file.endsWith("pom.xml"))
                     .map(file -> ROOT.relativize(file).toString())
                     .filter(file -> !file.contains("target/"))
+                    // A test builds this application, which is no module.
+                    .filter(file -> !file.startsWith("release/application/"))
                     .toList();
         }
     }

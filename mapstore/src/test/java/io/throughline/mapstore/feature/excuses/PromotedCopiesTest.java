@@ -78,9 +78,19 @@ class PromotedCopiesTest {
 
             // A member holds back the backups of a migrating partition, and is excused for that.
             backups.forEach(backup -> await().until(() -> backup.trySetMigratingFlag(partition)));
+            // Not so if another backup overtakes the held one, as an eviction by the starting feed may. So the write is
+            // repeated.
+            await().pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> {
+                        var unused = kept.setAsync(key, "old");
+                        return grid.meters()
+                                        .counter("throughline.backups.excused")
+                                        .count()
+                                > 0;
+                    });
             kept.set(key, "old");
-            assertThat(grid.meters().counter("throughline.backups.excused").count())
-                    .isPositive();
             backups.forEach(backup -> backup.clearMigratingFlag(partition));
             // Held backups arrive in the end, so SQL stands for a put that is lost with its owner. The feed does not
             // report it.
