@@ -97,7 +97,8 @@
     <skipTests>false</skipTests>
     <!-- Only the libraries of docs/start/install.md are installed and deployed. They set this to false. -->
     <module.internal>true</module.internal>
-    <bundle.javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</bundle.javadoc>
+    <!-- The jar whose sources and Javadoc a bundle is published with, without its extension. -->
+    <bundle.documented>${project.build.directory}/${project.build.finalName}</bundle.documented>
   </properties>
 
   <dependencyManagement>
@@ -432,11 +433,10 @@
     <!-- Jars of sources and Javadoc beside each library's own. -->
     <profile>
       <id>libraries</id>
-      <!-- The goals shade, install-file and deploy-file read these for a bundle. -->
+      <!-- The goals install-file and deploy-file read these for a bundle. -->
       <properties>
-        <createSourcesJar>true</createSourcesJar>
-        <sources>${project.build.directory}/${project.artifactId}-${project.version}-shaded-sources.jar</sources>
-        <javadoc>${bundle.javadoc}</javadoc>
+        <sources>${bundle.documented}-sources.jar</sources>
+        <javadoc>${bundle.documented}-javadoc.jar</javadoc>
       </properties>
       <build>
         <plugins>

@@ -13,7 +13,7 @@
   <properties>
     <module.internal>false</module.internal>
     <bundle.contents>io.throughline:resilient-map,io.github.resilience4j</bundle.contents>
-    <bundle.javadoc>../resilient-map/target/resilient-map-${project.version}-javadoc.jar</bundle.javadoc>
+    <bundle.documented>../resilient-map/target/resilient-map-${project.version}</bundle.documented>
   </properties>
 
   <dependencies>
