@@ -18,6 +18,9 @@ public interface MemberSecurity {
     /** Clients know a secure member by this attribute. Other releases read it, so it must not change. */
     String ATTRIBUTE = "throughline.security";
 
+    /** Names the log's marker of failed logins and denials. They have limits of their own, so a member's log must not summarize them. */
+    String LOG_MARKER = "SECURITY";
+
     /** Returns nothing if the grid is not secure. */
     static Optional<MemberSecurity> of(HazelcastInstance member) {
         return Optional.ofNullable((MemberSecurity) member.getUserContext().get(KEY));

@@ -8,9 +8,11 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import io.throughline.mapstore.internal.CodedMessage;
+import io.throughline.mapstore.internal.MemberSecurity;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Marker;
 
 /**
  * Limits repeated log messages. It writes the first messages of each kind, and then one line a minute with the latest message and a count.
@@ -33,6 +36,16 @@ final class ThrottlingAppender extends AppenderBase<ILoggingEvent> {
 
     /** The parts in which messages of one kind differ: addresses, ids and times. */
     private static final Pattern VARIABLE = Pattern.compile("[0-9a-f]{8}-[0-9a-f-]{27}|0x[0-9a-f]+|\\d+");
+
+    /**
+     * The parts in which the messages of one fault differ: keys, ids, and numbers that are no part of a name. So each map, each shard and
+     * each cause has a kind of its own.
+     */
+    private static final Pattern VARIABLE_WITH_CODE =
+            Pattern.compile("key '.*?'(?=[ :,.)]|$)|[0-9a-f]{8}-[0-9a-f-]{27}|(?<![\\w-])\\d+", Pattern.DOTALL);
+
+    /** PostgreSQL's errors can quote a row, and a shard can have many maps. So the further messages of a code share one kind. */
+    static final int KINDS_OF_A_CODE = 20;
 
     /** Bounds the memory. Messages of further kinds are all written. */
     private static final int MOST_KINDS = 1_000;
@@ -73,8 +86,12 @@ final class ThrottlingAppender extends AppenderBase<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
+        if (limitsItself(event)) {
+            lines.doAppend(event);
+            return;
+        }
         Optional<CodedMessage> code = code(event);
-        String name = code.map(CodedMessage::outcome)
+        String name = code.map(this::kindOf)
                 .orElseGet(() -> event.getLoggerName()
                         + VARIABLE.matcher(event.getFormattedMessage()).replaceAll("0"));
         ILoggingEvent line = code.isPresent() && event.getThrowableProxy() != null
@@ -83,6 +100,24 @@ final class ThrottlingAppender extends AppenderBase<ILoggingEvent> {
         if (isFirst(name, line, code.isPresent() ? 1 : WRITTEN_WITHOUT_CODE)) {
             lines.doAppend(line);
         }
+    }
+
+    private static boolean limitsItself(ILoggingEvent event) {
+        List<Marker> markers = event.getMarkerList();
+        return markers != null
+                && markers.stream().anyMatch(marker -> marker.getName().equals(MemberSecurity.LOG_MARKER));
+    }
+
+    private synchronized String kindOf(CodedMessage message) {
+        String ofCode = message.outcome() + " ";
+        String own = ofCode + VARIABLE_WITH_CODE.matcher(message.story()).replaceAll("0");
+        return kinds.containsKey(own)
+                        || kinds.keySet().stream()
+                                        .filter(name -> name.startsWith(ofCode))
+                                        .count()
+                                < KINDS_OF_A_CODE
+                ? own
+                : ofCode;
     }
 
     /** Puts the message on one line. A library's warning, such as a lost connection, gets its root cause instead of a stack trace. */

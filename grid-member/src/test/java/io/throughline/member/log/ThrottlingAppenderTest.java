@@ -7,12 +7,18 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.read.ListAppender;
 import com.hazelcast.core.HazelcastException;
+import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.internal.MemberSecurity;
+import io.throughline.mapstore.row.RowOperation;
+import io.throughline.mapstore.row.RowOperation.Verb;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
 
 class ThrottlingAppenderTest {
 
@@ -68,6 +74,43 @@ class ThrottlingAppenderTest {
         throttled.count();
         fail(1);
         assertThat(lines()).as("it comes anew").hasSize(4);
+    }
+
+    @Test
+    void every_denial_and_failed_login_is_written() {
+        Marker marker = MarkerFactory.getMarker(MemberSecurity.LOG_MARKER);
+        for (int number = 1; number <= 50; number++) {
+            hazelcast.warn(marker, "[REFUSED ACCESS_DENIED] user 'shop' may not call MapGet on map '{}'.", number);
+            hazelcast.warn(marker, "A login from 10.0.0.{} has failed", number);
+        }
+
+        assertThat(lines()).hasSize(100);
+    }
+
+    @Test
+    void each_map_shard_and_cause_of_one_code_has_a_line_and_keys_and_times_have_none() {
+        for (int key = 1; key <= 50; key++) {
+            for (String fault :
+                    List.of("a-1 shard-1 full", "a-2 shard-1 full", "a-1 shard-2 full", "a-1 shard-1 broken")) {
+                String[] words = fault.split(" ");
+                hazelcast.error(
+                        "failed",
+                        new RowOperation(Verb.PUT, words[0], "it's" + "x".repeat(key), key, words[1])
+                                .refused(ErrorCode.DATABASE_REFUSED, words[2] + " for " + key + " ms", "Wait.", null));
+            }
+        }
+
+        assertThat(lines()).hasSize(4).allMatch(line -> line.contains("key 'it'sx' "));
+    }
+
+    @Test
+    void errors_that_quote_their_rows_neither_fill_the_log_nor_hide_another_code() {
+        for (int row = 1; row <= 500; row++) {
+            hazelcast.warn("[REFUSED DATABASE_REFUSED] Failing row contains (name{})", row);
+        }
+        hazelcast.warn("[REFUSED OVERLOADED] too many");
+
+        assertThat(lines()).hasSize(ThrottlingAppender.KINDS_OF_A_CODE + 2).endsWith("[REFUSED OVERLOADED] too many");
     }
 
     @Test
