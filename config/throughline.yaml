@@ -21,6 +21,9 @@ whole-map-calls: stored
 # entry-ttl: memory               # row: the time to live that a put gives an entry ends it for good
 # semantics: cache                # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
+# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/management-center.md).
+management-center-writes: false
+
 # Logins, rights and TLS need a block named security, which --secure writes (docs/operations/security.md).
 
 # For entry processors and other classes of your own, put their jars into the folder member-jars beside this file, and add a line

@@ -27,6 +27,7 @@ fallback:
 
 undeclared-maps: refuse           # a misspelt map fails with the names that there are; memory: for plain caches beside the grid
 whole-map-calls: stored           # size, queries, iterators and clear see all rows
+management-center-writes: false   # true: Management Center's Clear Data deletes all rows of a map
 
 maps:
   kv:

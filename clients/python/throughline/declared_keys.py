@@ -58,6 +58,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "whole-map-calls": {"default": "memory", "choices": ["stored", "memory", "refuse"]},
     "entry-ttl": {"default": "memory", "choices": ["row", "memory"]},
     "semantics": {"default": "cache", "choices": ["plain", "cache"]},
+    "management-center-writes": {"default": True},
     "maps": {"form": "(?!__)(?=[^\\x00-\\x1f]{1,255}$)([^*]+|[^*@]*\\*[^*@]*)"},
     "maps.*.value-format": {"choices": ["text", "json", "binary", "any"]},
     "maps.*.table": {"form": "[^\\x00-\\x1f]{1,300}"},

@@ -17,6 +17,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.member.init.DropIn;
 import io.throughline.member.init.ShardsText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +53,17 @@ class GridFilesTest {
                 "shard-1", "node-1", "127.0.0.1", port, Role.PRIMARY, Node.Condition.RUNNING, 1, folder, folder);
         new GridFiles(GridDirectory.at(folder))
                 .write(List.of(new Shard("shard-1", List.of(node))), List.of("127.0.0.1:" + port));
+    }
+
+    @Test
+    void management_center_may_not_write_on_a_new_grid_and_still_may_on_an_earlier_one() throws IOException {
+        assertThat(read().managementCenterWrites()).isFalse();
+        Files.writeString(settings, DropIn.setInTemplate(Files.readString(settings)));
+        assertThat(read().managementCenterWrites()).isFalse();
+
+        Files.writeString(settings, Files.readString(settings).replace("management-center-writes: false", ""));
+        start(5801);
+        assertThat(read().managementCenterWrites()).isTrue();
     }
 
     @Test

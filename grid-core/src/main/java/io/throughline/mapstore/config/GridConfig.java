@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param patterns the maps that are declared by a pattern or by {@code undeclared-maps: store}
  * @param security null if anybody who reaches a member may do anything
  * @param resharding whether the file says that {@code shards enable} has run. Only the shards know whether it has.
+ * @param managementCenterWrites whether Management Center may change or delete rows
  */
 public record GridConfig(
         Path file,
@@ -57,13 +58,64 @@ public record GridConfig(
         List<String> allowedPackages,
         MapPatterns patterns,
         @Nullable SecurityConfig security,
-        boolean resharding) {
+        boolean resharding,
+        boolean managementCenterWrites) {
 
     public GridConfig {
         shards = List.copyOf(shards);
         maps = List.copyOf(maps);
         switchedOff = Set.copyOf(switchedOff);
         allowedPackages = List.copyOf(allowedPackages);
+    }
+
+    /** The constructor of release 0.3.0, which lets Management Center write. */
+    public GridConfig(
+            Path file,
+            String grid,
+            int partitions,
+            int members,
+            boolean strictLease,
+            DatabaseConfig database,
+            @Nullable MigrationConfig migration,
+            List<ShardConfig> shards,
+            ConnectionsConfig connections,
+            WriteConfig write,
+            ReadConfig read,
+            AttemptsConfig attempts,
+            FallbackConfig fallback,
+            List<GridMapConfig> maps,
+            @Nullable UndeclaredMaps undeclaredMaps,
+            ConsoleConfig console,
+            Durability durability,
+            Set<Patch> switchedOff,
+            List<String> allowedPackages,
+            MapPatterns patterns,
+            @Nullable SecurityConfig security,
+            boolean resharding) {
+        this(
+                file,
+                grid,
+                partitions,
+                members,
+                strictLease,
+                database,
+                migration,
+                shards,
+                connections,
+                write,
+                read,
+                attempts,
+                fallback,
+                maps,
+                undeclaredMaps,
+                console,
+                durability,
+                switchedOff,
+                allowedPackages,
+                patterns,
+                security,
+                resharding,
+                true);
     }
 
     /** How many members must hear each other. */
@@ -153,7 +205,8 @@ public record GridConfig(
                 allowedPackages,
                 patterns,
                 security,
-                resharding);
+                resharding,
+                managementCenterWrites);
     }
 
     /** Returns the settings of a map that is written through, whether by its name or by a pattern. */

@@ -283,7 +283,17 @@ public enum Patch {
             Kind.FEATURE,
             LackedBy.BOTH,
             "Encrypts connections, and checks certificates, logins and rights.",
-            "The member refuses to start if throughline.yaml has the block security.");
+            "The member refuses to start if throughline.yaml has the block security."),
+    MANAGEMENT_CENTER_CHECK(
+            Kind.FEATURE,
+            LackedBy.NONE,
+            "Refuses those requests of Management Center that could change rows.",
+            "The member refuses to start if throughline.yaml has management-center-writes: false."),
+    OBJECT_LISTS(
+            Kind.FEATURE,
+            LackedBy.NONE,
+            "Leaves out of a client's getDistributedObjects our own executors and topic, and the kinds that Node.js does not have.",
+            "That call fails in Node.js.");
 
     /** Which members cannot have a patch. A stock member is one that Hazelcast's own code has started. */
     public enum LackedBy {

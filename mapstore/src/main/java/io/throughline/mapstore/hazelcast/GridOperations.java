@@ -74,7 +74,10 @@ final class GridOperations extends MapOperationProviders {
         hooks.maps()
                 .replaceOperations(
                         new GridOperations(grid, service.getMapServiceContext(), beforeScan, counts, directHits));
-        GridIndexes.putInto(hooks, service.getMapServiceContext(), maps, beforeScan);
+        // On a secure grid, one user's index or query cache must not fail another's writes, even if the map is in
+        // memory only.
+        Predicate<String> shared = map -> grid.security() != null && !map.startsWith("__");
+        GridIndexes.putInto(hooks, service.getMapServiceContext(), maps, shared, beforeScan);
         hooks.context()
                 .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);
         TransactionMap.putInto(hooks, engine, maps);

@@ -266,6 +266,7 @@ public final class Patches implements AutoCloseable {
             states.install(() -> PrematureDelete.proveRecognition(engine), Patch.CONDITIONAL_REMOVE);
         }
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
+        install(Patch.OBJECT_LISTS, hooks -> hooks.lists().filterWith(new UnlistedObjects()));
         judgeSettings(settings);
         requireCorrections();
         if (joinedAlready) {

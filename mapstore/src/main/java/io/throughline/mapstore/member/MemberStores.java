@@ -25,6 +25,7 @@ import io.throughline.mapstore.feature.nearcache.NearCacheSupport;
 import io.throughline.mapstore.feature.objects.ReadableObjects;
 import io.throughline.mapstore.feature.objects.StoredObjects;
 import io.throughline.mapstore.feature.refresh.Refreshing;
+import io.throughline.mapstore.feature.security.ManagementCenterCheck;
 import io.throughline.mapstore.feature.security.Security;
 import io.throughline.mapstore.feature.wholemap.StoredCalls;
 import io.throughline.mapstore.hazelcast.Patches;
@@ -100,6 +101,7 @@ public final class MemberStores implements AutoCloseable {
         EndlessCaches caches = new EndlessCaches(core);
         this.features = List.of(
                 transport == null ? new Feature() {} : new Security(core, transport),
+                new ManagementCenterCheck(core),
                 objects,
                 heap,
                 feeds,

@@ -36,6 +36,7 @@ final class GridSections {
         int members = root.get(Keys.MEMBERS);
         boolean strictLease = root.get(Keys.STRICT_LEASE);
         boolean resharding = root.get(Keys.RESHARDING);
+        boolean managementCenterWrites = root.get(Keys.MANAGEMENT_CENTER_WRITES);
         Durability durability = root.get(Keys.DURABILITY);
         DatabaseConfig database = database();
         MigrationConfig migration = migration(database);
@@ -77,7 +78,8 @@ final class GridSections {
                 allowedPackages,
                 maps.patterns(),
                 security,
-                resharding);
+                resharding,
+                managementCenterWrites);
     }
 
     private ConsoleConfig console() {

@@ -279,6 +279,12 @@ final class Keys {
                     + " settings](../guides/map-settings.md), or like caches in front of tables. `plain` implies `whole-map-calls:"
                     + " stored` and `entry-ttl: row`."));
 
+    static final Flag MANAGEMENT_CENTER_WRITES = ROOT.add(new Flag(
+            "management-center-writes",
+            true,
+            "Whether [Management Center](../operations/management-center.md#clear-data-and-other-writes) may change or delete rows, as its"
+                    + " *Clear Data* does. The shipped file and new grids say `false`."));
+
     private static final Block MAP = new Block("map", "");
     static final Named MAPS = ROOT.add(
             new Named(

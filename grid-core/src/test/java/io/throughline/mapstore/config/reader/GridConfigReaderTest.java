@@ -255,7 +255,7 @@ class GridConfigReaderTest {
                 SHORTEST + "\u00A0\u00A0grid: a\n",
                 "line 9, <U+00A0><U+00A0>grid: unknown key; did you mean grid? known here: grid, partitions, members,"
                         + " strict-lease, resharding, durability, database, migration, shards, connections, write, read, attempts, fallback, undeclared-maps,"
-                        + " whole-map-calls, entry-ttl, semantics, maps, excluded-maps, console, speed-ups, allowed-packages, security");
+                        + " whole-map-calls, entry-ttl, semantics, management-center-writes, maps, excluded-maps, console, speed-ups, allowed-packages, security");
     }
 
     @Test
@@ -300,7 +300,7 @@ class GridConfigReaderTest {
                 "line 9, connections.poolSize: unknown key; did you mean pool-size? known here: tls,"
                         + " root-certificate, pool-size, connect-timeout, socket-timeout, start-timeout, channel-binding",
                 "line 10, foo: unknown key; known here: grid, partitions, members, strict-lease, resharding, durability, database,"
-                        + " migration, shards, connections, write, read, attempts, fallback, undeclared-maps, whole-map-calls, entry-ttl, semantics, maps, excluded-maps, console, speed-ups, allowed-packages, security");
+                        + " migration, shards, connections, write, read, attempts, fallback, undeclared-maps, whole-map-calls, entry-ttl, semantics, management-center-writes, maps, excluded-maps, console, speed-ups, allowed-packages, security");
     }
 
     @Test

@@ -47,6 +47,14 @@ class SettingsSchemaTest {
         assertThat(readerAccepts(Files.readString(SHIPPED))).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"config", "docker", "docker/secure", "deploy/kubernetes", "deploy/kubernetes-secure"})
+    void no_shipped_file_lets_management_center_write(String folder) {
+        assertThat(Path.of("..", folder, "throughline.yaml"))
+                .content()
+                .containsPattern("(?m)^management-center-writes: false\\b");
+    }
+
     @Test
     void what_the_shipped_file_shows_in_comments_is_the_default() throws IOException {
         String shipped = Files.readString(SHIPPED);

@@ -20,6 +20,8 @@ final class MessageRules {
         /** Nothing that a right depends on. */
         NONE,
         MAP,
+        /** A map that gets an index. */
+        INDEXED_MAP,
         /** A map whose entries the call evicts. The rule has the right for a plain map, where that deletes the rows. */
         EVICTED_MAP,
         STRUCTURE,

@@ -10,6 +10,7 @@ import com.hazelcast.topic.impl.TopicService;
 import com.hazelcast.transaction.impl.xa.XAService;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
+import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.feature.security.MessageRules.Rule;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
@@ -27,6 +28,8 @@ final class RequestCheck {
 
     /** Clients name a query cache by a random UUID. */
     private static final Pattern QUERY_CACHE_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private static final Rule OPENING = new Rule("ClientCreateProxy", Right.READ, MessageRules.Subject.PROXY);
 
     private final MessageRules rules = new MessageRules();
 
@@ -51,6 +54,7 @@ final class RequestCheck {
         return switch (rule.subject()) {
             case NONE -> text(user, rule, "", "", user.lacks(rule.right()));
             case MAP -> onMap(user, rule, StringCodec.decode(frames));
+            case INDEXED_MAP -> onIndex(user, rule, StringCodec.decode(frames));
             case EVICTED_MAP -> onEviction(user, rule, StringCodec.decode(frames), request);
             case STRUCTURE -> onStructure(user, rule, StringCodec.decode(frames));
             case PROXY -> onProxy(user, rule, StringCodec.decode(frames), StringCodec.decode(frames));
@@ -66,13 +70,16 @@ final class RequestCheck {
         if (request.getMessageType() != ClientCreateProxiesCodec.REQUEST_MESSAGE_TYPE) {
             return request;
         }
-        Rule rule = new Rule("ClientCreateProxies", Right.READ, MessageRules.Subject.PROXY);
         ClientMessage allowed =
                 ClientCreateProxiesCodec.encodeRequest(ClientCreateProxiesCodec.decodeRequest(request).stream()
-                        .filter(proxy -> onProxy(user, rule, proxy.getKey(), proxy.getValue()) == null)
+                        .filter(proxy -> mayOpen(user, proxy.getKey(), proxy.getValue()))
                         .toList());
         allowed.setConnection(request.getConnection());
         return allowed.setCorrelationId(request.getCorrelationId());
+    }
+
+    boolean mayOpen(User user, String name, String service) {
+        return onProxy(user, OPENING, name, service) == null;
     }
 
     /** Query caches and maps share one namespace of listeners, so destroying a query cache with a map's name would end that map's listeners. */
@@ -108,8 +115,18 @@ final class RequestCheck {
                 : text(user, rule, "map", map, user.lacksOnMap(Right.WRITE, map));
     }
 
+    /** An index costs the writers of a map, so they decide. A read-only map has none, and belongs to its readers. */
+    private static @Nullable String onIndex(User user, Rule rule, String map) {
+        GridMapConfig table = user.declarationOf(map);
+        UserTableConfig own = table == null ? null : table.userTable();
+        return own != null && own.readOnly()
+                ? text(user, rule, "map", map, user.lacksOnMap(Right.READ, map))
+                : onMap(user, rule, map);
+    }
+
     private static @Nullable String onMap(User user, Rule rule, String map) {
-        return text(user, rule, "map", map, user.lacksOnMap(rule.right(), map));
+        String missing = user.lacksOnMap(rule.right(), map);
+        return missing == null ? null : text(user, rule, "map", map, user.doubtAboutName(map) + missing);
     }
 
     private static @Nullable String onStructure(User user, Rule rule, String name) {

@@ -106,8 +106,10 @@ public final class Security implements Feature, MemberSecurity {
             MessageTask repeat = logins.taskForRepeat(session, message, connection, next);
             return repeat == null ? taskFor(session, message, connection, next) : repeat;
         };
-        if (!core.patches()
-                .install(Patch.SECURITY, hooks -> hooks.messages().add(ClientMessages.Stage.SECURITY, link))) {
+        if (!core.patches().install(Patch.SECURITY, hooks -> {
+            hooks.messages().add(ClientMessages.Stage.SECURITY, link);
+            hooks.lists().filterWith(this::mayOpen);
+        })) {
             throw new StartRefusedException(
                     core.config().file()
                             + " has the block security, but this Hazelcast does not let Throughline check its clients. Use Hazelcast 5.7.0");
@@ -126,10 +128,25 @@ public final class Security implements Feature, MemberSecurity {
         if (denial == null) {
             return message.getMessageType() == ContinuousQueryAddListenerCodec.REQUEST_MESSAGE_TYPE
                     ? new QueryCacheListener(message, answers.engine().getNode(), connection, session)
-                    : next.create(requests.withoutForbiddenProxies(user, message), connection);
+                    : ListenerPredicate.guard(
+                            message,
+                            next.create(requests.withoutForbiddenProxies(user, message), connection),
+                            answers.engine().getSerializationService());
         }
         return (Answers.Task) () -> answers.fail(
-                message, connection, log.denial(new RefusedException(ErrorCode.ACCESS_DENIED, denial, null)));
+                message,
+                connection,
+                log.denial(user.name(), new RefusedException(ErrorCode.ACCESS_DENIED, denial, null)));
+    }
+
+    /** A client opens what is listed. For a reliable topic, a cache or a map with a Near Cache, that takes a request which could be denied. */
+    private boolean mayOpen(Connection connection, String service, String name) {
+        Session session = sessions.of(connection);
+        if (session == null) {
+            return false;
+        }
+        User user = session.user();
+        return user == null || requests.mayOpen(user, name, service);
     }
 
     @Override
@@ -225,9 +242,12 @@ public final class Security implements Feature, MemberSecurity {
             RefusedException denial = new RefusedException(
                     ErrorCode.ACCESS_DENIED,
                     "user '" + name + "' may not " + right.name().toLowerCase(Locale.ROOT)
-                            + (map == null ? " the grid. " : " map '" + SecurityLog.shown(map) + "'. ") + missing,
+                            + (map == null
+                                    ? " the grid. "
+                                    : " map '" + SecurityLog.shown(map) + "'. " + user.doubtAboutName(map))
+                            + missing,
                     null);
-            log.denial(denial);
+            log.denial(name, denial);
             throw denial;
         }
     }

@@ -2,10 +2,12 @@ package io.throughline.mapstore.feature.security;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.hazelcast.core.HazelcastException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.mapstore.internal.MemberSecurity.Login;
 import io.throughline.mapstore.store.Refusals;
 import java.net.InetAddress;
@@ -18,11 +20,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
 
 /** Counts logins and denials, and logs the failures. A line appears once a minute at most, so that no caller can fill the disk. Thread-safe. */
 final class SecurityLog {
 
     private static final Logger log = LoggerFactory.getLogger(Security.class);
+
+    private static final Marker MARKER = MarkerFactory.getMarker(MemberSecurity.LOG_MARKER);
 
     private static final int LINES_A_MINUTE = 100;
     private static final int LONGEST_NAME = 255;
@@ -31,9 +37,12 @@ final class SecurityLog {
     private final Map<Login, Counter> logins = new EnumMap<>(Login.class);
     private final Refusals refusals;
 
-    // Each kind has its own limit, so that failed logins cannot hide denials.
+    // Logins and each user's denials have limits of their own, so that nobody can hide another's lines.
     private final Cache<String, Boolean> loginLines = recentLines();
-    private final Cache<String, Boolean> denialLines = recentLines();
+    private final LoadingCache<String, Cache<String, Boolean>> denialLines = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .expireAfterAccess(Duration.ofMinutes(1))
+            .build(user -> recentLines());
 
     SecurityLog(MeterRegistry meters, Refusals refusals) {
         this.refusals = refusals;
@@ -60,25 +69,30 @@ final class SecurityLog {
         if (verdict.login() != Login.ACCEPTED) {
             warn(
                     loginLines,
+                    "failed logins",
                     "A login" + (user == null ? "" : " of user '" + user.name() + "'") + " from "
                             + from.getHostAddress() + " has failed: " + verdict.detail());
         }
     }
 
     /** Returns the denial as a client understands it. */
-    HazelcastException denial(RefusedException denial) {
-        warn(denialLines, String.valueOf(denial.getMessage()));
+    HazelcastException denial(String user, RefusedException denial) {
+        warn(denialLines.get(user), "denials of user '" + user + "'", String.valueOf(denial.getMessage()));
         return refusals.answer(denial);
     }
 
-    private static void warn(Cache<String, Boolean> recent, String line) {
+    private static void warn(Cache<String, Boolean> recent, String kind, String line) {
         recent.cleanUp();
         String logged = recent.estimatedSize() < LINES_A_MINUTE
                 ? line
-                : "Further failed logins or denials of this minute are only counted.";
+                : "Further " + kind + " in this minute are only counted.";
         if (recent.asMap().putIfAbsent(logged, true) == null) {
-            log.warn("{}", UNPRINTABLE.matcher(logged).replaceAll("?"));
+            log.warn(MARKER, "{}", printable(logged));
         }
+    }
+
+    static String printable(String line) {
+        return UNPRINTABLE.matcher(line).replaceAll("?");
     }
 
     /** Shortens a name that a client has sent. */

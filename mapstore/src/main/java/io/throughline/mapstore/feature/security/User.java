@@ -6,6 +6,7 @@ import io.throughline.mapstore.config.MapPattern;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.SecurityConfig.StructureRights;
 import io.throughline.mapstore.config.UserGroup;
+import io.throughline.mapstore.config.text.KnownKeys;
 import io.throughline.mapstore.grants.Grants;
 import io.throughline.mapstore.grants.GrantsQuery;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what one user may do. Each check returns what is missing, as the end of an error message, or null if nothing is. Immutable. */
@@ -103,6 +105,28 @@ final class User {
         return group == null ? missingGrants(right, table) : group;
     }
 
+    /**
+     * Returns the sentences that begin a denial if the map's name may be misspelt, and otherwise an empty text. They suggest only names that
+     * this user may read.
+     */
+    String doubtAboutName(String map) {
+        if (mapsByName.containsKey(map) || map.startsWith("__") || lacksOnMap(Right.READ, map) == null) {
+            return "";
+        }
+        List<String> readable = Stream.concat(mapsByName.keySet().stream(), readableStructures.stream())
+                .filter(other -> !MapPattern.isPattern(other) && lacksOnMap(Right.READ, other) == null)
+                .sorted()
+                .toList();
+        String meant = KnownKeys.nearest(SecurityLog.shown(map), readable)
+                .map(near -> "Did you mean '" + near + "'? ")
+                .orElse("");
+        GridMapConfig pattern = declarationOf(map);
+        if (pattern == null) {
+            return "throughline.yaml has no map of this name, so check its spelling. " + meant;
+        }
+        return meant.isEmpty() ? "" : "throughline.yaml has this name only by a pattern. " + meant;
+    }
+
     /** Like {@link GridConfig#declarationOf}, but quick enough for every request. */
     @Nullable
     GridMapConfig declarationOf(String map) {
@@ -144,7 +168,7 @@ final class User {
                 return null;
             }
         }
-        return "It is not a stored map, so throughline.yaml must list one of the user's roles under security.structures."
+        return "To use what is in memory only, throughline.yaml must list one of the user's roles under security.structures."
                 + SecurityLog.shown(structure) + (right == Right.READ ? ".read." : ".write.");
     }
 

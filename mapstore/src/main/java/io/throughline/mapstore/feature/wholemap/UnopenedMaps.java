@@ -1,18 +1,12 @@
 package io.throughline.mapstore.feature.wholemap;
 
-import com.hazelcast.client.impl.protocol.ClientMessage;
-import com.hazelcast.client.impl.protocol.codec.ClientGetDistributedObjectsCodec;
-import com.hazelcast.client.impl.protocol.task.BlockingMessageTask;
-import com.hazelcast.client.impl.protocol.task.GetDistributedObjectsMessageTask;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.DistributedObject;
-import com.hazelcast.internal.nio.Connection;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
-import io.throughline.mapstore.hazelcast.hook.ClientMessages;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.store.MemberCore;
@@ -60,13 +54,7 @@ final class UnopenedMaps implements AutoCloseable {
 
     void putInto(Hooks hooks) throws ReflectiveOperationException {
         hooks.maps().listAlso(() -> unopened().map(this::openedOnUse).toList());
-        hooks.messages()
-                .add(
-                        ClientMessages.Stage.UNOPENED_MAPS,
-                        (message, connection, next) ->
-                                message.getMessageType() == ClientGetDistributedObjectsCodec.REQUEST_MESSAGE_TYPE
-                                        ? new Listing(message, connection)
-                                        : next.create(message, connection));
+        hooks.lists().prepareWith(this::openThoseWithListeners);
     }
 
     void start() {
@@ -159,23 +147,14 @@ final class UnopenedMaps implements AutoCloseable {
     }
 
     /** A client takes a listed map for open, and never opens it. But only opening it registers the listeners of its configuration. */
-    private final class Listing extends GetDistributedObjectsMessageTask implements BlockingMessageTask {
-
-        Listing(ClientMessage request, Connection connection) {
-            super(request, engine.getNode(), connection);
-        }
-
-        @Override
-        protected Object call() throws Exception {
-            unopened()
-                    .filter(name -> {
-                        MapConfig map = engine.getConfig().findMapConfig(name);
-                        return !map.getEntryListenerConfigs().isEmpty()
-                                || !map.getPartitionLostListenerConfigs().isEmpty();
-                    })
-                    .forEach(engine.getHazelcastInstance()::getMap);
-            return super.call();
-        }
+    private void openThoseWithListeners() {
+        unopened()
+                .filter(name -> {
+                    MapConfig map = engine.getConfig().findMapConfig(name);
+                    return !map.getEntryListenerConfigs().isEmpty()
+                            || !map.getPartitionLostListenerConfigs().isEmpty();
+                })
+                .forEach(engine.getHazelcastInstance()::getMap);
     }
 
     @Override

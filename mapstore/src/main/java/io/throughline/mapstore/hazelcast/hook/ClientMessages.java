@@ -25,6 +25,8 @@ public final class ClientMessages {
     public enum Stage {
         /** Checks logins and rights. It is first, so no other link sees a message that it refuses. */
         SECURITY,
+        /** Refuses the writes of Management Center. */
+        MANAGEMENT_CENTER,
         /** Puts the heap's gate on the connection of a client that logs in. */
         HEAP_GATE,
         /** Serves the read messages of resilient clients. */
@@ -37,8 +39,8 @@ public final class ClientMessages {
         EVICTIONS,
         /** Corrects the errors of calls that write to several partitions. */
         PARTITION_WRITES,
-        /** Prepares a list of distributed objects that includes the stored maps. */
-        UNOPENED_MAPS,
+        /** Answers requests for the list of distributed objects. */
+        OBJECT_LISTS,
         /** Answers calls on a whole map from its rows. */
         WHOLE_MAP_CALLS
     }

@@ -65,7 +65,7 @@ class EveryMessageTest {
     private static final String FOR_WRITERS = """
             MapPut MapSet MapPutAll MapTryPut MapPutIfAbsent MapPutTransient MapReplace MapReplaceIfSame MapSetTtl MapPutWithMaxIdle
             MapSetWithMaxIdle MapPutIfAbsentWithMaxIdle MapPutTransientWithMaxIdle MapLock MapTryLock MapUnlock MapForceUnlock
-            MapFlush MapEvict ThroughlineEvict MapEvictAll MapLoadAll MapLoadGivenKeys TransactionalMapGetForUpdate TransactionalMapPut TransactionalMapSet
+            MapAddIndex MapFlush MapEvict ThroughlineEvict MapEvictAll MapLoadAll MapLoadGivenKeys TransactionalMapGetForUpdate TransactionalMapPut TransactionalMapSet
             TransactionalMapPutIfAbsent TransactionalMapReplace TransactionalMapReplaceIfSame
             """;
 

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.ClientCreateProxiesCodec;
 import com.hazelcast.client.impl.protocol.codec.ClientPingCodec;
@@ -17,13 +18,18 @@ import com.hazelcast.client.impl.protocol.codec.MapAddEntryListenerCodec;
 import com.hazelcast.client.impl.protocol.codec.MapClearCodec;
 import com.hazelcast.client.impl.protocol.codec.MapFetchNearCacheInvalidationMetadataCodec;
 import com.hazelcast.client.impl.protocol.codec.MapSizeCodec;
+import com.hazelcast.config.IndexType;
+import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.DistributedObject;
+import com.hazelcast.core.EntryAdapter;
+import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.admin.GridInventory;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
@@ -44,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +62,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 
 /** Stock clients on one secure member. Each test has users of its own. */
 @ExtendWith(SharedShards.class)
@@ -77,19 +86,23 @@ class LoginsAndRightsTest {
     void start(GridDatabase given) {
         database = given;
         secure = new SecureDatabase(database);
-        shop = Shop.create(database, "CREATE TABLE customers (id bigint PRIMARY KEY, name text)");
+        shop = Shop.create(
+                database,
+                "CREATE TABLE customers (id bigint PRIMARY KEY, name text); CREATE TABLE prices (id bigint PRIMARY KEY, cents int)");
         grid = EmbeddedGrid.start(
                 database,
                 1,
-                yaml -> yaml + Shop.map("customers") + """
+                yaml -> yaml + Shop.map("customers") + Shop.map("prices", "read-only: true") + """
                   'orders-*': {value-format: text, schema: orders}
                   sessions: {value-format: text, semantics: plain}
                 whole-map-calls: stored
                 """
                         + secure.yaml(
                                 "plain-clients: [127.0.0.0/8]",
-                                "structures: {'jobs-*': {read: [watcher], write: [workers]}}"));
+                                "structures: {'jobs-*': {read: [watcher, onlookers], write: [workers]}}"));
         secure.everywhere("GRANT USAGE ON SCHEMA kv, blobs, orders, sessions TO throughline_users");
+        secure.addRole("workers", "NOLOGIN");
+        secure.addRole("onlookers", "NOLOGIN");
         log.list = new CopyOnWriteArrayList<>();
         log.start();
         logger.addAppender(log);
@@ -109,7 +122,12 @@ class LoginsAndRightsTest {
     }
 
     private HazelcastInstance clientOf(String user) {
+        return clientOf(user, config -> {});
+    }
+
+    private HazelcastInstance clientOf(String user, Consumer<ClientConfig> change) {
         HazelcastInstance client = grid.newClient(config -> {
+            change.accept(config);
             config.getSecurityConfig().setUsernamePasswordIdentityConfig(user, passwordOf(user));
             config.getConnectionStrategyConfig()
                     .getConnectionRetryConfig()
@@ -209,7 +227,6 @@ class LoginsAndRightsTest {
 
     @Test
     void structures_have_the_rights_of_the_settings() {
-        secure.addRole("workers", "NOLOGIN");
         HazelcastInstance worker = clientOf(secure.addUser("worker", "workers"));
         HazelcastInstance watcher = clientOf(secure.addUser("watcher"));
         worker.getQueue("jobs-1").add("job");
@@ -219,6 +236,125 @@ class LoginsAndRightsTest {
         assertDenied(() -> worker.getQueue("other"), "structure 'other'");
         assertDenied(() -> worker.getExecutorService("jobs-1").isShutdown(), "throughline_admins");
         watcher.getTopic("throughline-fallbacks").publish("report");
+    }
+
+    @Test
+    void a_user_lists_what_it_may_open_whatever_others_have_created() {
+        HazelcastInstance admin = clientOf(secure.addUser("founder", "throughline_admins"));
+        admin.getReliableTopic("foreign-news");
+        admin.getMap("blobs");
+        admin.getMap("kv");
+        admin.getExecutorService("own-tasks");
+        GridInventory.all(admin, PATIENCE);
+        admin.getTopic("throughline-fallbacks");
+        HazelcastInstance client = clientOf(
+                secure.addUser("lister", "SELECT ON kv.entries"),
+                config -> config.addNearCacheConfig(new NearCacheConfig("*")));
+
+        assertThat(client.getDistributedObjects())
+                .extracting(DistributedObject::getName)
+                .containsExactly("kv");
+        assertThat(admin.getDistributedObjects())
+                .extracting(DistributedObject::getName)
+                .contains("foreign-news", "blobs", "own-tasks")
+                .noneMatch(name -> name.startsWith("throughline-"));
+        assertThat(GridInventory.all(admin, PATIENCE).gaps()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders-mixed", "jobs-mixed"})
+    void a_writers_index_fails_no_call_of_another_user(String name) {
+        String grant = "SELECT, INSERT, UPDATE ON orders.entries";
+        String suffix = name.replace('-', '_');
+        IMap<String, Object> own =
+                clientOf(secure.addUser("indexer_" + suffix, grant, "workers")).getMap(name);
+        IMap<String, Object> other =
+                clientOf(secure.addUser("other_" + suffix, grant, "workers")).getMap(name);
+        other.set("before", "text");
+
+        own.addIndex(IndexType.SORTED, "absent");
+
+        other.set("after", "text");
+        assertThat(other.keySet(Predicates.equal("this", "text"))).containsExactlyInAnyOrder("before", "after");
+    }
+
+    @Test
+    void a_reader_may_index_only_a_map_that_nobody_can_write() {
+        String user = secure.addUser("browser", "SELECT ON kv.entries");
+        shop.execute("GRANT USAGE ON SCHEMA shop TO browser; GRANT SELECT ON shop.prices TO browser");
+        HazelcastInstance client = clientOf(user);
+
+        eventually(() -> assertThatCode(() -> client.getMap("prices").addIndex(IndexType.SORTED, "cents"))
+                .doesNotThrowAnyException());
+        assertDenied(() -> client.getMap("kv").addIndex(IndexType.HASH, "this"), "GRANT INSERT, UPDATE");
+    }
+
+    @Test
+    void a_readers_failing_predicates_fail_no_write_to_a_map_in_memory_and_cost_no_event() {
+        HazelcastInstance reader = clientOf(secure.addUser("curious", "onlookers"));
+        HazelcastInstance writer = clientOf(secure.addUser("busy", "workers"));
+        reader.getMap("jobs-seen").getQueryCache("failing", Predicates.equal("absent", 1), true);
+        reader.getMap("jobs-seen")
+                .addEntryListener((EntryAddedListener<?, ?>) event -> {}, Predicates.equal("absent", 1), true);
+        IMap<String, String> map = writer.getMap("jobs-seen");
+        List<String> heard = new CopyOnWriteArrayList<>();
+        map.addEntryListener((EntryAddedListener<String, String>) event -> heard.add(event.getKey()), false);
+
+        map.set("a", "text");
+        map.putAll(Map.of("b", "text"));
+
+        eventually(() -> assertThat(heard).containsExactlyInAnyOrder("a", "b"));
+    }
+
+    @Test
+    void a_readers_failing_predicate_fails_no_write_to_a_replicated_map_and_a_sound_one_filters() {
+        var read = clientOf(secure.addUser("nosy", "onlookers")).getReplicatedMap("jobs-copied");
+        List<Object> heard = new CopyOnWriteArrayList<>();
+        var listener = new EntryAdapter<Object, Object>() {
+            @Override
+            public void entryAdded(EntryEvent<Object, Object> event) {
+                heard.add(event.getKey());
+            }
+        };
+        read.addEntryListener(listener, Predicates.equal("absent", 1));
+        read.addEntryListener(listener, Predicates.equal("absent", 1), "a");
+        read.addEntryListener(listener, Predicates.equal("this", "wanted"));
+
+        clientOf(secure.addUser("copier", "workers"))
+                .getReplicatedMap("jobs-copied")
+                .putAll(Map.of("a", "other", "b", "wanted"));
+
+        eventually(() -> assertThat(heard).containsExactly("b"));
+    }
+
+    @Test
+    void a_misspelt_map_is_named_as_such_and_only_its_readers_get_the_right_name() throws IOException {
+        String user = secure.addUser("typist", "SELECT ON sessions.entries");
+
+        assertThat(sizeAs(user, "sesions"))
+                .startsWith(DENIED)
+                .contains("has no map of this name", "Did you mean 'sessions'?");
+        assertThat(sizeAs(user, "blobz")).contains("has no map of this name").doesNotContain("blobs");
+        assertThat(sizeAs(user, "blobs")).contains("GRANT SELECT").doesNotContain("no map");
+    }
+
+    @Test
+    void one_users_flood_of_denials_hides_none_of_another() throws IOException {
+        try (RawClient client = connect(secure.addUser("flooder"))) {
+            for (int map = 0; map < 150; map++) {
+                client.ask(MapSizeCodec.encodeRequest("orders-" + map));
+            }
+        }
+        sizeAs(secure.addUser("quiet"), "kv");
+
+        assertThat(logged().lines().filter(line -> line.contains("user 'flooder' may not")))
+                .hasSize(100);
+        assertThat(logged()).contains("Further denials of user 'flooder'");
+        assertThat(log.list)
+                .filteredOn(line -> line.getFormattedMessage().contains("user 'quiet' may not"))
+                .singleElement()
+                .satisfies(line -> assertThat(line.getMarkerList())
+                        .containsExactly(MarkerFactory.getMarker(MemberSecurity.LOG_MARKER)));
     }
 
     @Test

@@ -42,18 +42,25 @@ public final class GridIndexes implements QueryOptimizer {
      * To be called before the first of the maps is used: a map keeps the index provider that it finds. On a member without a
      * ThroughlineListener the first map has been created by then, and has Hazelcast's own indexes.
      *
+     * @param others the maps that get such indexes and filters although they are not stored
      * @throws ReflectiveOperationException if this Hazelcast has other fields
      */
     public static void putInto(
             Hooks hooks,
             MapServiceContext context,
             java.util.function.Predicate<String> maps,
+            java.util.function.Predicate<String> others,
             Consumer<String> beforeSqlScan)
             throws ReflectiveOperationException {
         // The optimizer comes first: without it, an index that leaves entries out would give wrong answers.
         hooks.queries().wrapOptimizer(hazelcasts -> new GridIndexes(hazelcasts, context));
-        hooks.queries().wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, maps, beforeSqlScan));
-        hooks.maps().wrapEventFilters(new TolerantFilters(context)::like);
+        hooks.queries()
+                .wrapIndexProvider(hazelcasts -> tolerant(hazelcasts, maps.or(others), map -> {
+                    if (maps.test(map)) {
+                        beforeSqlScan.accept(map);
+                    }
+                }));
+        hooks.maps().wrapEventFilters(new TolerantFilters(context, others)::like);
     }
 
     private static IndexProvider tolerant(

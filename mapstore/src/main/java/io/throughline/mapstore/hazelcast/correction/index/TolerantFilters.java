@@ -34,12 +34,15 @@ final class TolerantFilters {
     private static final Logger log = LoggerFactory.getLogger(TolerantFilters.class);
 
     private final MapServiceContext context;
+    private final java.util.function.Predicate<String> others;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final Cache<QueryEventFilter, QueryEventFilter> typedFilters =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
-    TolerantFilters(MapServiceContext context) {
+    /** @param others the maps that are treated like ours although they are not stored */
+    TolerantFilters(MapServiceContext context, java.util.function.Predicate<String> others) {
         this.context = context;
+        this.others = others;
     }
 
     /** Query caches look at the class of the strategy, so a wrapper would not do. */
@@ -90,7 +93,7 @@ final class TolerantFilters {
         try {
             return filter.getAsInt();
         } catch (RuntimeException | LinkageError failure) {
-            if (map == null || !isOurs(map)) {
+            if (map == null || !(isOurs(map) || others.test(map))) {
                 throw failure;
             }
             if (warned.add(map)) {
