@@ -41,6 +41,32 @@ tests:
             exp_annotations:
               summary: "shard-1 has no primary"
 
+  - name: archiving fails, is off, and is unknown
+    interval: 1m
+    input_series:
+      - series: throughline_shard_archive_failing{shard="shard-1", member="member-1"}
+        values: 1x20
+      - series: throughline_shard_archive_last_timestamp_seconds{shard="shard-1", member="member-1"}
+        values: 60x20
+      - series: throughline_shard_archive_off{shard="shard-2", member="member-1"}
+        values: 1x20
+      - series: throughline_shard_archive_off{shard="shard-3", member="member-1"}
+        values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+    alert_rule_test:
+      - alertname: ArchivingFails
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, shard: shard-1}
+            exp_annotations:
+              summary: "shard-1 fails to archive its WAL, which will fill its disk; doctor says why"
+              description: "Its last WAL file was archived 9m 0s ago."
+      - alertname: ArchivingOff
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, shard: shard-2}
+            exp_annotations:
+              summary: "shard-2 archives no WAL, so it cannot be restored to a moment (docs/operations/backup.md)"
+
   - name: all is well
     interval: 5s
     input_series:

@@ -77,6 +77,21 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.shard }} committed a write that is less durable than throughline.yaml promises"
+      - alert: ArchivingFails
+        expr: max by (shard) (throughline_shard_archive_failing) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.shard }} fails to archive its WAL, which will fill its disk; doctor says why"
+          description: >-
+            {{ with printf "time() - max(throughline_shard_archive_last_timestamp_seconds{shard='%s'} > 0)" $labels.shard | query }}Its last
+            WAL file was archived {{ . | first | value | humanizeDuration }} ago.{{ else }}It knows of no archived WAL file.{{ end }}
+      - alert: ArchivingOff
+        expr: max by (shard) (throughline_shard_archive_off) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.shard }} archives no WAL, so it cannot be restored to a moment (docs/operations/backup.md)"
       - alert: StoresWait
         expr: sum by (shard) (throughline_queue_waiting{lane="write"}) > 5000
         for: 30s

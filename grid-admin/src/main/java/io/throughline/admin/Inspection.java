@@ -55,7 +55,7 @@ public final class Inspection {
      *
      * <ul>
      *   <li>{@code replication}: a write would not be durable. It is refused, unless {@link GridConfig#acknowledgesDegraded}.
-     *   <li>{@code standbys}, {@code primary}, {@code tables}: a write waits or is refused.
+     *   <li>{@code standbys}, {@code primary}, {@code tables}, {@code disk}: a write waits or is refused.
      *   <li>{@code durability}: a write is acknowledged, and a power cut can take it.
      *   <li>{@code quorum}, which only costs speed: a receiver that is no standby is in the quorum beside a standby.
      * </ul>

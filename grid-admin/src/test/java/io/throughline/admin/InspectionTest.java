@@ -44,9 +44,10 @@ class InspectionTest {
     }
 
     private static List<Finding> wrong(GridConfig looked) {
-        // How much room this machine has is not the test's.
+        // How much room this machine has is not the test's, and the shared servers archive nothing.
         return Inspection.ofServers(looked).findings().stream()
-                .filter(finding -> finding.level() != Level.FINE)
+                .filter(finding ->
+                        finding.level() != Level.FINE && !finding.text().startsWith("archive_mode is off"))
                 .filter(finding ->
                         !finding.check().equals("disk") || finding.text().contains("1,024,001.0 GiB"))
                 .toList();
@@ -69,7 +70,11 @@ class InspectionTest {
         assertThat(servers.findings().stream()
                         .filter(finding -> finding.subject().equals(primary()))
                         .map(Finding::check))
-                .containsExactly("replication", "settings", "connections", "disk");
+                .containsExactly("replication", "archive", "settings", "connections", "disk");
+        assertThat(servers.findings())
+                .filteredOn(finding -> finding.check().equals("archive"))
+                .extracting(Finding::level)
+                .containsExactly(Level.WARNING, Level.WARNING);
         assertThat(servers.clocks())
                 .hasSize(6)
                 .allSatisfy((server, ahead) -> assertThat(ahead).isBetween(-900L, 900L));

@@ -58,7 +58,8 @@ class ConsoleDurabilityTest {
             shows(() -> {
                 assertThat(browser.text("#status")).isEqualTo("✓ Healthy: 1 member, 1 shard");
                 assertThat(browser.text("#durability")).contains(Durability.PROVIDER.promise());
-                assertThat(browser.text("#shards")).contains("left to the provider", "member-1");
+                assertThat(browser.text("#shards"))
+                        .contains("left to the provider", "member-1", "a provider archives by its own means");
             });
 
             primary.execute(

@@ -122,6 +122,7 @@ class ConsolePageTest {
                         .contains("; shard-1 takes writes, shard-2 takes writes");
                 assertThat(browser.text("#updated")).contains("from member-2");
                 assertThat(row("shards", "shard-1"))
+                        .contains("archiving is off")
                         .contains(grid.shards().shard("shard-1").hosts())
                         .containsPattern(", (up to date|.* behind) ");
                 assertThat(browser.text("#clients")).contains(config.getInstanceName(), "Java");

@@ -77,8 +77,22 @@ class DoctorTest {
                 .contains("shard-2, " + grid.shards().shard("shard-2").primary().address())
                 .contains("member at " + grid.member(3).address())
                 .contains("memory: its heap has", "clock: ", "patches: it has all corrections")
-                .doesNotContain("breaks a promise", "costs speed");
+                .contains("archive: archive_mode is off")
+                .doesNotContain("breaks a promise", "costs speed  ", "could not be checked");
         assertThat(ended.status()).isZero();
+    }
+
+    @Test
+    void the_last_line_says_what_could_not_be_checked() throws IOException {
+        try (Socket silent = new Socket()) {
+            silent.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+
+            Ended ended = doctor(grid.configDirectory(), "--health", "http://127.0.0.1:" + silent.getLocalPort());
+
+            assertThat(ended.output().strip())
+                    .contains("not checked ")
+                    .endsWith("This could not be checked: the members' readiness, clocks, versions and memory.");
+        }
     }
 
     /** A split-brain protection in hazelcast.yaml is Hazelcast's own, without the correction. */

@@ -280,9 +280,12 @@ class ManagedServerTest {
                 .findings();
 
         assertThat(findings).extracting(Finding::level).containsOnly(Finding.Level.FINE);
-        assertThat(findings).extracting(Finding::check).containsExactly("durability", "settings", "connections");
+        assertThat(findings)
+                .extracting(Finding::check)
+                .containsExactly("durability", "archive", "settings", "connections");
+        assertThat(findings).extracting(Finding::checked).containsExactly(true, false, false, true);
         assertThat(findings.get(0).text()).contains(Durability.PROVIDER.promise());
-        assertThat(findings.get(1).text()).startsWith("not looked at: ");
+        assertThat(findings.get(2).text()).startsWith("not looked at: ");
     }
 
     @Test

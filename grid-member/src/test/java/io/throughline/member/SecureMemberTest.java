@@ -259,7 +259,8 @@ class SecureMemberTest {
                                 "patches: it has all",
                                 "memory: its heap",
                                 "chain in use is valid")
-                        .doesNotContain("warning", "breaks a promise"));
+                        .doesNotContain("breaks a promise")
+                        .doesNotContainPattern("warning +(?!archive)\\w"));
         try {
             issue(Duration.ofDays(10));
             HttpsURLConnection renewed = (HttpsURLConnection) open("https", "/health/live");
@@ -274,7 +275,7 @@ class SecureMemberTest {
                             "monitor",
                             "--password-file",
                             passwordFile("monitor").toString()))
-                    .contains("member.pem expires at", "chain in use expires at", "There are 2 warnings.");
+                    .contains("member.pem expires at", "chain in use expires at", "There are 3 warnings.");
         } finally {
             issue(Duration.ofDays(365));
         }

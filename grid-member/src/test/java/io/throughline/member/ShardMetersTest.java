@@ -7,10 +7,12 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.internal.WalArchive;
 import io.throughline.member.metrics.ShardMeters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -34,7 +36,9 @@ class ShardMetersTest {
         AtomicReference<GridConfig> now = new AtomicReference<>(both);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.config().commonTags("member", "member-1");
-        ShardMeters meters = new ShardMeters(registry, () -> Objects.requireNonNull(now.get()), shard -> 7, List::of);
+        WalArchive failing = new WalArchive(WalArchive.State.FAILING, "a file", Instant.ofEpochSecond(60), "it fails");
+        ShardMeters meters = new ShardMeters(
+                registry, () -> Objects.requireNonNull(now.get()), shard -> 7, List::of, shard -> failing);
 
         for (ShardConfig only : both.shards()) {
             now.set(both.withShards(List.of(only)));
@@ -42,6 +46,8 @@ class ShardMetersTest {
             assertThat(registry.scrape().lines().filter(line -> line.startsWith("throughline_shard_partitions")))
                     .containsExactly(
                             "throughline_shard_partitions{member=\"member-1\",shard=\"" + only.name() + "\"} 7.0");
+            assertThat(registry.scrape().replaceAll("\\{.*}", ""))
+                    .contains("archive_failing 1.0", "archive_off 0.0", "archive_last_timestamp_seconds 60.0");
         }
     }
 }

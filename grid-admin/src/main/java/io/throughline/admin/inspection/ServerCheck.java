@@ -33,6 +33,7 @@ import io.throughline.mapstore.schema.RouteVersions;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.StoredShards;
+import io.throughline.mapstore.shard.Archiving;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
@@ -247,7 +248,8 @@ public final class ServerCheck {
         try {
             look.run();
         } catch (SQLException e) {
-            findings.add(new Finding(ifItFails, where, check, "not looked at: " + SqlReason.of(e)));
+            findings.add(new Finding(ifItFails, where, check, "not looked at: " + SqlReason.of(e))
+                    .withoutCheckOf("a server's " + check));
         }
     }
 
@@ -267,6 +269,7 @@ public final class ServerCheck {
             look(where, "publications", Level.FINE, () -> lookAtPublications(shard, where, host, connection));
         }
         if (primary && thorough) {
+            findings.add(ArchiveFinding.of(where, Archiving.of(connection, config.durability())));
             look(
                     where,
                     "dumps",

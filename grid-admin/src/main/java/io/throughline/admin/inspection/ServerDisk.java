@@ -45,7 +45,7 @@ public final class ServerDisk {
             long checkpoint = row.getLong(3) * MEBIBYTE;
             long kept = row.getLong(4) * MEBIBYTE;
             if (data.isEmpty()) {
-                add(Level.FINE, "not looked at, as it is on another machine: run this there, too");
+                notLookedAt("it is on another machine: run this there, too");
             } else {
                 judge(data.get(), checkpoint, kept);
             }
@@ -58,7 +58,7 @@ public final class ServerDisk {
             FileStore disk = Files.getFileStore(data);
             free = disk.getUsableSpace();
         } catch (IOException e) {
-            add(Level.FINE, "not looked at, as this user can't: " + e);
+            notLookedAt("this user can't: " + e);
             return;
         }
         String room = gibibytes(free) + " are free where " + data + " is";
@@ -75,6 +75,11 @@ public final class ServerDisk {
         } else {
             add(Level.FINE, room);
         }
+    }
+
+    private void notLookedAt(String reason) {
+        findings.add(new Finding(Level.FINE, subject, "disk", "not looked at, as " + reason)
+                .withoutCheckOf("a server's free disk space"));
     }
 
     private void add(Level level, String text) {

@@ -19,7 +19,26 @@ public record ShardReport(
         boolean replicationVisible,
         List<Standby> standbys,
         List<OtherReceiver> otherReceivers,
-        List<Writer> writers) {
+        List<Writer> writers,
+        WalArchive archive) {
+
+    /** The constructor of 0.3.0. */
+    public ShardReport(
+            String shard,
+            String primary,
+            boolean replicationVisible,
+            List<Standby> standbys,
+            List<OtherReceiver> otherReceivers,
+            List<Writer> writers) {
+        this(
+                shard,
+                primary,
+                replicationVisible,
+                standbys,
+                otherReceivers,
+                writers,
+                WalArchive.unknown("it was not asked"));
+    }
 
     public ShardReport {
         standbys = List.copyOf(standbys);

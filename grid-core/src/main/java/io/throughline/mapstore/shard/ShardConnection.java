@@ -64,6 +64,7 @@ public final class ShardConnection implements AutoCloseable {
 
     /** What became of a write that failed on this connection. To be asked before anything else is sent on it. */
     public FailureKind kindOf(SQLException failure) {
+        pool.fullDisk().note(failure);
         boolean open = driver instanceof PgConnection known && known.getTransactionState() == TransactionState.FAILED;
         return FailureKind.ofWrite(failure, open);
     }

@@ -1,10 +1,12 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.mapstore.internal.ShardReport.Standby;
 import io.throughline.mapstore.internal.ShardReport.Writer;
+import io.throughline.mapstore.internal.WalArchive;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -24,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a shard's primary who follows it and who writes to it. A managed server may refuse the questions about replication. The report
+ * Asks a shard's primary who follows it, who writes to it, and whether it archives its WAL. A managed server may refuse the questions about replication. The report
  * then goes without those answers.
  */
 public final class ShardLook {
@@ -51,10 +53,12 @@ public final class ShardLook {
     private ShardLook() {}
 
     /** @throws SQLException if no primary answers */
-    public static ShardReport of(ShardConfig shard, ShardPool pool, StandbyAddresses addresses) throws SQLException {
+    public static ShardReport of(ShardConfig shard, ShardPool pool, StandbyAddresses addresses, Durability durability)
+            throws SQLException {
         String primary;
         Optional<List<Receiver>> receivers;
         Map<Integer, Lag> lags;
+        WalArchive archive;
         List<Writer> writers;
         try (ShardConnection connection = pool.connect()) {
             Connection jdbc = connection.jdbc();
@@ -64,6 +68,7 @@ public final class ShardLook {
                     .toString();
             receivers = receivers(jdbc);
             lags = receivers.orElse(List.of()).isEmpty() ? Map.of() : lags(jdbc);
+            archive = Archiving.of(jdbc, durability);
             // This comes last, because it throws if one of the questions before it failed for a lost connection.
             writers = writers(jdbc);
         }
@@ -80,7 +85,8 @@ public final class ShardLook {
                         .filter(each -> !each.standby())
                         .map(ShardLook::otherReceiver)
                         .toList(),
-                writers);
+                writers,
+                archive);
     }
 
     /** Returns a primary's physical standbys with their IP addresses. The list is empty for a role that is not in pg_read_all_stats. */

@@ -30,6 +30,7 @@ public final class ShardPool implements AutoCloseable {
     private final PersistentSource source;
     private final HikariDataSource pool;
     private final ReadOnlyWatch readOnly;
+    private final FullDisk fullDisk = new FullDisk();
 
     /**
      * @param primary opens connections to whichever host is primary
@@ -144,6 +145,10 @@ public final class ShardPool implements AutoCloseable {
         if (connections != null) {
             connections.softEvictConnections();
         }
+    }
+
+    FullDisk fullDisk() {
+        return fullDisk;
     }
 
     void evict(Connection connection) {

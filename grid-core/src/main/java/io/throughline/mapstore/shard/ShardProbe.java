@@ -14,6 +14,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.postgresql.jdbc.PgConnection;
 
 /** Asks a shard whether it takes writes, and whether they are safe. Takes at most the pool's patience and two socket timeouts. */
@@ -43,7 +45,7 @@ public final class ShardProbe {
 
     public static ShardHealth of(ShardPool pool, GridConfig config) {
         try (ShardConnection connection = pool.connect()) {
-            return of(pool.shard(), connection.jdbc(), config);
+            return of(pool, connection.jdbc(), config);
         } catch (SQLException e) {
             return new ShardHealth(pool.shard(), false, "", 0, 0, "no primary answers" + cause(e));
         }
@@ -60,17 +62,16 @@ public final class ShardProbe {
         return told;
     }
 
-    /** @param connection to its primary, with the members' role */
-    public static ShardHealth of(String shard, Connection connection, GridConfig config) throws SQLException {
+    private static ShardHealth of(ShardPool pool, Connection connection, GridConfig config) throws SQLException {
         String primary = connection
                 .unwrap(PgConnection.class)
                 .getQueryExecutor()
                 .getHostSpec()
                 .toString();
         PrimaryState state = state(connection, config);
-        List<ShardFault> faults = state.faults(config.durability(), config.acknowledgesDegraded());
+        List<ShardFault> faults = faults(state, config, pool.fullDisk().sinceARefusal(connection));
         return new ShardHealth(
-                shard,
+                pool.shard(),
                 faults.stream().noneMatch(fault -> fault.effect() == Effect.NOT_TAKEN),
                 primary,
                 state.synchronousStandbys(),
@@ -80,7 +81,12 @@ public final class ShardProbe {
 
     /** @param primary with the members' role */
     public static List<ShardFault> faults(Connection primary, GridConfig config) throws SQLException {
-        return state(primary, config).faults(config.durability(), config.acknowledgesDegraded());
+        return faults(state(primary, config), config, FullDisk.test(primary));
+    }
+
+    private static List<ShardFault> faults(PrimaryState state, GridConfig config, Optional<ShardFault> ofDisk) {
+        return Stream.concat(state.faults(config.durability(), config.acknowledgesDegraded()).stream(), ofDisk.stream())
+                .toList();
     }
 
     private static PrimaryState state(Connection primary, GridConfig config) throws SQLException {

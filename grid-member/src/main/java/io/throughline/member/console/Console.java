@@ -189,7 +189,7 @@ public final class Console implements AutoCloseable {
                     health,
                     routes.partitionsOn(shard.name()),
                     shard.hosts().size(),
-                    latest.getOrDefault(shard.name(), new ShardLooks.Look(null, -1))));
+                    latest.getOrDefault(shard.name(), ShardLooks.Look.NONE)));
         }
         return found;
     }

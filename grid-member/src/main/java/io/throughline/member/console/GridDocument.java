@@ -6,10 +6,13 @@ import io.throughline.mapstore.internal.ShardReport;
 import io.throughline.mapstore.internal.ShardReport.OtherReceiver;
 import io.throughline.mapstore.internal.ShardReport.Standby;
 import io.throughline.mapstore.internal.ShardReport.Writer;
+import io.throughline.mapstore.internal.WalArchive;
 import io.throughline.mapstore.json.Json;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +45,7 @@ record GridDocument(
      * @param partitions whose rows it has
      * @param nodes that throughline.yaml names, so that one is missing where fewer standbys are connected
      * @param writers addresses of the members that may write
-     * @param ageMillis of standbys and writers; negative if its primary never answered
+     * @param ageMillis of standbys, writers and archive; negative if its primary never answered
      */
     record Shard(
             String name,
@@ -55,6 +58,7 @@ record GridDocument(
             List<Standby> standbys,
             List<OtherReceiver> otherReceivers,
             List<String> writers,
+            Archive archive,
             long ageMillis) {
 
         static Shard of(ShardHealth health, int partitions, int nodes, ShardLooks.Look look) {
@@ -75,7 +79,21 @@ record GridDocument(
                                     .filter(writer -> writer.fencedAt() == null)
                                     .map(Writer::address)
                                     .toList(),
+                    Archive.of(look.archive()),
                     look.ageMillis());
+        }
+    }
+
+    /** @param lastAt in milliseconds since 1970; null if the primary knows of no archived file */
+    record Archive(String state, String lastFile, @Nullable Long lastAt, String reason) {
+
+        static Archive of(WalArchive archive) {
+            Instant at = archive.lastAt();
+            return new Archive(
+                    archive.state().name().toLowerCase(Locale.ROOT),
+                    archive.lastFile(),
+                    at == null ? null : at.toEpochMilli(),
+                    archive.reason());
         }
     }
 

@@ -2,6 +2,7 @@ package io.throughline.member.console;
 
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.internal.ShardReport;
+import io.throughline.mapstore.internal.WalArchive;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -13,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last that each shard's primary said of its standbys and writers. It is asked only while somebody looks, one question at a time,
+ * The last that each shard's primary said of its standbys, writers and archive. It is asked only while somebody looks, one question at a time,
  * on a thread of its own: a shard that hangs keeps no answer waiting for long. Thread-safe.
  */
-final class ShardLooks {
+public final class ShardLooks {
 
     private static final Logger log = LoggerFactory.getLogger(ShardLooks.class);
 
@@ -24,7 +25,14 @@ final class ShardLooks {
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     /** @param ageMillis how long ago it said so; negative if it never answered */
-    record Look(@Nullable ShardReport report, long ageMillis) {}
+    record Look(@Nullable ShardReport report, long ageMillis) {
+
+        static final Look NONE = new Look(null, -1);
+
+        WalArchive archive() {
+            return report == null ? WalArchive.unknown("its primary has not answered") : report.archive();
+        }
+    }
 
     private static final class Known {
         @Nullable
@@ -39,12 +47,12 @@ final class ShardLooks {
     private final Executor threads;
     private final Map<String, Known> shards = new LinkedHashMap<>();
 
-    ShardLooks(Throughline grid, Executor threads) {
+    public ShardLooks(Throughline grid, Executor threads) {
         this.grid = grid;
         this.threads = threads;
     }
 
-    synchronized void ask() {
+    public synchronized void ask() {
         List<String> names = grid.config().shardNames();
         shards.keySet().retainAll(names);
         names.forEach(shard -> shards.putIfAbsent(shard, new Known()));
@@ -92,6 +100,10 @@ final class ShardLooks {
             }
             wait(nanos / 1_000_000 + 1);
         }
+    }
+
+    public WalArchive archive(String shard) {
+        return latest().getOrDefault(shard, Look.NONE).archive();
     }
 
     synchronized Map<String, Look> latest() {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
 /** All that {@link Doctor} found, as text and as JSON. */
@@ -28,6 +29,8 @@ public record Diagnosis(List<Finding> findings) {
 
     private static final String NOT_STORED = "@|yellow not stored      |@";
 
+    private static final String NOT_CHECKED = "@|yellow not checked     |@";
+
     public Diagnosis {
         findings = List.copyOf(findings);
     }
@@ -40,7 +43,7 @@ public record Diagnosis(List<Finding> findings) {
         return findings.stream().filter(finding -> finding.level() == level).count();
     }
 
-    /** A section for each server, member and file, what is worst first; the last line says how much there is to do. */
+    /** A section for each server, member and file, what is worst first; the last line says how much there is to do, and what is unknown. */
     public void print(PrintWriter out, Ansi ansi) {
         Map<String, List<Finding>> sections = findings.stream()
                 .sorted(Comparator.comparing(Finding::level))
@@ -48,22 +51,39 @@ public record Diagnosis(List<Finding> findings) {
         findings.stream().map(Finding::subject).distinct().forEach(subject -> {
             out.println(subject);
             for (Finding finding : sections.getOrDefault(subject, List.of())) {
-                out.println("  "
-                        + ansi.string(MemoryOnlyFindings.namesData(finding) ? NOT_STORED : LABELS.get(finding.level()))
-                        + "  " + finding.check() + ": " + finding.text());
+                out.println("  " + ansi.string(label(finding)) + "  " + finding.check() + ": " + finding.text());
             }
         });
         out.println(summary());
         out.flush();
     }
 
+    private static @Nullable String label(Finding finding) {
+        if (MemoryOnlyFindings.namesData(finding)) {
+            return NOT_STORED;
+        }
+        return finding.level() == Level.FINE && !finding.checked() ? NOT_CHECKED : LABELS.get(finding.level());
+    }
+
     private String summary() {
+        String unchecked = findings.stream()
+                .filter(finding -> !finding.checked())
+                .map(Finding::unchecked)
+                .distinct()
+                .collect(Collectors.joining("; "));
+        return unchecked.isEmpty()
+                ? verdict("All is well.")
+                : verdict("The checks that ran found nothing wrong.") + " This could not be checked: " + unchecked
+                        + ".";
+    }
+
+    private String verdict(String withoutFaults) {
         long broken = count(Level.BREAKS_PROMISE);
         long slow = count(Level.COSTS_SPEED);
         boolean memoryOnly = findings.stream().anyMatch(MemoryOnlyFindings::namesData);
         long warnings = count(Level.WARNING);
         return broken + slow + warnings == 0 && !memoryOnly
-                ? "All is well."
+                ? withoutFaults
                 : (broken == 0 ? "No promise is broken" : broken + " to mend, as a promise depends on it") + "; "
                         + (slow == 0
                                 ? "nothing costs speed."
@@ -81,6 +101,7 @@ public record Diagnosis(List<Finding> findings) {
                 .put("level", finding.level().name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .put("subject", finding.subject())
                 .put("check", finding.check())
+                .put("checked", finding.checked())
                 .put("text", finding.text()));
         return root;
     }

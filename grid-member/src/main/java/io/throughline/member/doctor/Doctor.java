@@ -132,7 +132,8 @@ public final class Doctor {
             Map<String, Long> clocks = new LinkedHashMap<>(servers.clocks());
             if (security != null && security.isRequired() && !login.isSecure()) {
                 findings.add(
-                        new Finding(Level.WARNING, "members", "login", "they were not asked, because " + whyNoLogin()));
+                        new Finding(Level.WARNING, "members", "login", "they were not asked, because " + whyNoLogin())
+                                .withoutCheckOf("the members"));
             } else {
                 findings.addAll(ClusterFindings.ask(hazelcast, listening, login));
                 askMembers(
@@ -143,7 +144,8 @@ public final class Doctor {
             findings.addAll(Clocks.judge(clocks));
         } catch (GridConfigException | MemberStartException e) {
             findings.add(new Finding(
-                    Level.BREAKS_PROMISE, configDirectory.toString(), "files", String.valueOf(e.getMessage())));
+                            Level.BREAKS_PROMISE, configDirectory.toString(), "files", String.valueOf(e.getMessage()))
+                    .withoutCheckOf("the servers and the members"));
         }
         return new Diagnosis(findings);
     }
@@ -164,11 +166,12 @@ public final class Doctor {
             return new GridConfigReader().read(file);
         } catch (GridConfigException e) {
             findings.add(new Finding(
-                    Level.FINE,
-                    file.toString(),
-                    "files",
-                    "the owner's role was not looked at, and no member can start from this folder: "
-                            + String.valueOf(e.getMessage()).replaceAll("\\s*\n\\s*", " ")));
+                            Level.FINE,
+                            file.toString(),
+                            "files",
+                            "the owner's role was not looked at, and no member can start from this folder: "
+                                    + String.valueOf(e.getMessage()).replaceAll("\\s*\n\\s*", " "))
+                    .withoutCheckOf("the owner's role"));
             return withoutOwner;
         }
     }
@@ -193,19 +196,21 @@ public final class Doctor {
                     expected.puts(),
                     Duration.ofSeconds(Math.max(1, expected.map().getTimeToLiveSeconds())),
                     expected.map().getBackupCount() + 1));
-            figures.path("members").forEach(member -> askForRemarks(member, health));
+            MemberFindings.answering(figures).forEach(member -> askForRemarks(member, health));
             MemberFindings.answering(figures)
                     .forEach(member -> findings.addAll(
                             SecurityFindings.ofMember(member, expected.grid(), expected.hazelcast(), Instant.now())));
         } catch (MemberPages.Denied e) {
-            findings.add(new Finding(Level.BREAKS_PROMISE, "members", "login", String.valueOf(e.getMessage())));
+            findings.add(new Finding(Level.BREAKS_PROMISE, "members", "login", String.valueOf(e.getMessage()))
+                    .withoutCheckOf("the members"));
         } catch (IOException e) {
             findings.add(new Finding(
-                    Level.FINE,
-                    "members",
-                    "answer",
-                    "clocks, versions and memory were not looked at, as " + e.getMessage()
-                            + ". Run this where a member runs, or say by --health where one tells of itself"));
+                            Level.FINE,
+                            "members",
+                            "answer",
+                            "clocks, versions and memory were not looked at, as " + e.getMessage()
+                                    + ". Run this where a member runs, or say by --health where one tells of itself")
+                    .withoutCheckOf("the members' readiness, clocks, versions and memory"));
         }
     }
 
@@ -234,10 +239,17 @@ public final class Doctor {
                 ready.findPath("remarks")
                         .forEach(remark -> findings.add(new Finding(
                                 Level.COSTS_SPEED, MemberFindings.subject(address), "jvm", remark.asText())));
+                return;
             }
         } catch (IOException | IllegalArgumentException notFromHere) {
             progress.accept("members, " + address + " from afar");
         }
+        findings.add(new Finding(
+                        Level.FINE,
+                        MemberFindings.subject(address),
+                        "tables",
+                        "its maps and its JVM were not looked at, as its health port does not answer here. Run this where it runs")
+                .withoutCheckOf("a member's maps and JVM"));
     }
 
     /** As init has members started: on loopback, and one port after the other for several on one machine. */

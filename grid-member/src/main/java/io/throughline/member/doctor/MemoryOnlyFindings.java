@@ -26,7 +26,10 @@ final class MemoryOnlyFindings {
                             memoryOnly.summary()
                                     + ". This data is lost when the last member stops. Keep what must survive in a stored map"));
         }
-        memoryOnly.caveat().ifPresent(caveat -> findings.add(new Finding(Level.FINE, SUBJECT, SEARCH, caveat)));
+        memoryOnly
+                .caveat()
+                .ifPresent(caveat -> findings.add(
+                        new Finding(Level.FINE, SUBJECT, SEARCH, caveat).withoutCheckOf("what is in memory only")));
         return findings.isEmpty()
                 ? List.of(new Finding(Level.FINE, SUBJECT, SEARCH, "no data is in memory only"))
                 : findings;

@@ -12,12 +12,13 @@ import java.util.Optional;
 final class PatchFindings {
 
     private static final String CHECK = "patches";
+    private static final String UNCHECKED = "a member's patches";
 
     private PatchFindings() {}
 
     static Finding notLookedAt(String reason) {
-        return new Finding(
-                Level.FINE, "members", CHECK, "the patches of Hazelcast were not checked, because " + reason);
+        return new Finding(Level.FINE, "members", CHECK, "the patches of Hazelcast were not checked, because " + reason)
+                .withoutCheckOf(UNCHECKED);
     }
 
     static List<Finding> of(Member member) {
@@ -43,10 +44,11 @@ final class PatchFindings {
     private static Finding ofSilent(Member member, String subject) {
         if (member.isLiteMember() || PatchAttributes.wasPrepared(member)) {
             return new Finding(
-                    Level.FINE,
-                    subject,
-                    CHECK,
-                    "they were not checked, because it runs an earlier release or owns no partitions");
+                            Level.FINE,
+                            subject,
+                            CHECK,
+                            "they were not checked, because it runs an earlier release or owns no partitions")
+                    .withoutCheckOf(UNCHECKED);
         }
         return new Finding(
                 Level.BREAKS_PROMISE,

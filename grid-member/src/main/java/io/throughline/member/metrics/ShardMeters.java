@@ -6,13 +6,17 @@ import io.micrometer.core.instrument.Tags;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.internal.WalArchive;
+import io.throughline.mapstore.internal.WalArchive.State;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Each shard's replication and partitions, as this member found them last. */
+/** Each shard's replication, archiving and partitions, as this member found them last. */
 public final class ShardMeters {
 
     /** With two, a shard still takes writes after it has lost one server. */
@@ -28,7 +32,8 @@ public final class ShardMeters {
             MeterRegistry registry,
             Supplier<GridConfig> config,
             ToDoubleFunction<String> partitions,
-            Supplier<List<ShardHealth>> latest) {
+            Supplier<List<ShardHealth>> latest,
+            Function<String, WalArchive> archives) {
         this.registry = registry;
         this.config = config;
         this.latest = latest;
@@ -42,6 +47,19 @@ public final class ShardMeters {
         gauge("standbys.streaming", "standbys that receive WAL", of(ShardHealth::streamingStandbys));
         gauge("standbys.synchronous", "standbys that may acknowledge a commit", of(ShardHealth::synchronousStandbys));
         gauge("partitions", "partitions whose rows the shard has", partitions);
+        gauge("archive.off", "1 if the shard archives no WAL", shard -> is(State.OFF, archives.apply(shard)));
+        gauge("archive.failing", "1 if archiving fails", shard -> is(State.FAILING, archives.apply(shard)));
+        gauge("archive.last.timestamp.seconds", "when the last WAL file was archived", shard -> {
+            Instant at = archives.apply(shard).lastAt();
+            return at == null ? Double.NaN : at.getEpochSecond();
+        });
+    }
+
+    private static double is(State state, WalArchive archive) {
+        if (archive.state() == State.UNKNOWN) {
+            return Double.NaN;
+        }
+        return archive.state() == state ? 1 : 0;
     }
 
     /** Must be called before each scrape, because shards are added and removed. */

@@ -21,6 +21,7 @@ import io.throughline.member.console.MemberIdentity;
 import io.throughline.member.console.MonitorView;
 import io.throughline.member.console.MoveFigures;
 import io.throughline.member.console.SecurityFigures;
+import io.throughline.member.console.ShardLooks;
 import io.throughline.member.health.Caller;
 import io.throughline.member.health.Check;
 import io.throughline.member.health.Checks;
@@ -168,11 +169,18 @@ final class MemberHealth implements AutoCloseable {
             checks.add(probe);
             probes.add(probe.start());
         });
-        beforeScrape = new ShardMeters(
+        ShardLooks looks = new ShardLooks(grid, MemberHealth::inTheBackground);
+        ShardMeters shardMeters = new ShardMeters(
                 meters,
                 grid::config,
                 routes::partitionsOn,
-                () -> shards.latest().orElse(List.of()))::followShards;
+                () -> shards.latest().orElse(List.of()),
+                looks::archive);
+        // A scrape waits for no shard, and so shows the answers to the scrape before it.
+        beforeScrape = () -> {
+            looks.ask();
+            shardMeters.followShards();
+        };
         checks.add(() -> routes(routes, grid));
         checks.add(() -> undeclared(grid.undeclaredMaps()));
         checks.add(() -> outages(grid.mapsOutOfService()));
@@ -193,6 +201,12 @@ final class MemberHealth implements AutoCloseable {
                 (uri, caller) -> Page.json(200, GridInventory.memoryOnly(hazelcast, INVENTORY_PATIENCE)));
         OfferedPages.offer(hazelcast, path -> page(path).body());
         return shards;
+    }
+
+    private static void inTheBackground(Runnable task) {
+        Thread thread = new Thread(task, "metrics-shards");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private Page page(String path) {

@@ -270,11 +270,23 @@ function renderShards(grid) {
       shard.primary || NONE,
       standbys(grid, shard),
       ...(others ? [shard.otherReceivers.length > 0 ? shard.otherReceivers.map(otherReceiver) : "none"] : []),
+      archive(grid, shard.archive),
       shard.writers.map((writer) => nameOf(grid, writer)).join(", ") || NONE,
     ];
   });
-  const heads = ["Shard", "State", "#Partitions", "Primary", "Standbys", ...(others ? ["Other WAL receivers"] : []), "Members that may write"];
+  const heads = ["Shard", "State", "#Partitions", "Primary", "Standbys", ...(others ? ["Other WAL receivers"] : []), "Last archived WAL", "Members that may write"];
   table(at("shards"), heads, rows, "No shards.");
+}
+
+const ARCHIVING = { off: ["warn", "▲ archiving is off"], failing: ["bad", "✕ archiving fails"], unknown: ["quiet", "unknown"] };
+
+function archive(grid, { state, lastFile, lastAt, reason }) {
+  const [tone, words] = ARCHIVING[state] ?? [];
+  return [
+    ...(words ? [element("div", { class: tone, title: reason }, words)] : []),
+    ...(lastAt === null ? [] : [element("div", { title: lastFile }, `${duration(Math.max(0, grid.time - lastAt))} ago`)]),
+    ...(reason && state !== "off" ? [element("div", { class: "quiet" }, reason)] : []),
+  ];
 }
 
 function standbys(grid, shard) {

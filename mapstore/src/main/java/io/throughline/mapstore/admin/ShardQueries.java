@@ -50,7 +50,7 @@ public final class ShardQueries {
 
     public ShardReport report(String shard) throws SQLException {
         ShardAccess access = accessTo(shard);
-        return ShardLook.of(access.config(), access.pool(), standbyAddresses);
+        return ShardLook.of(access.config(), access.pool(), standbyAddresses, config.durability());
     }
 
     public Optional<StoredRow> row(LiveRoutes routes, int partition, String map, String key, boolean withValue)
