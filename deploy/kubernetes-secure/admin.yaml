@@ -28,7 +28,7 @@ spec:
       initContainers:
         # It fails until both shards have a primary, and Kubernetes repeats it.
         - name: users
-          image: throughline/member
+          image: registry.invalid/throughline/member
           command: [run-users]
           env: &env
             - {name: MANAGER_PASSWORD_FILE, value: /run/secrets/throughline/member/user_manager.password}
@@ -50,7 +50,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: admin
-          image: throughline/member
+          image: registry.invalid/throughline/member
           command: [sleep, infinity]
           env: *env
           resources: *resources

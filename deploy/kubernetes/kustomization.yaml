@@ -9,6 +9,9 @@ resources:
   - shard-2.yaml
   - services.yaml
   - members.yaml
+# There are no backups until you name a bucket in backups/bucket.yaml, and enable these lines:
+# components:
+#   - backups
 configMapGenerator:
   # Named after its content: another content replaces the members one by one.
   - name: throughline-config
@@ -16,6 +19,7 @@ configMapGenerator:
       - hazelcast.yaml
       - throughline.yaml
 images:
-  - name: throughline/member
-    newName: throughline/member
+  # Put your own registry into newName. No public registry has our images, and a name under .invalid never resolves.
+  - name: registry.invalid/throughline/member
+    newName: registry.invalid/throughline/member
     newTag: 0.4.0-SNAPSHOT

@@ -54,7 +54,7 @@ spec:
       # Makes schemas and tables, or brings them up to date: members don't hold the password of the role that owns them.
       initContainers:
         - name: migrate
-          image: throughline/member
+          image: registry.invalid/throughline/member
           command:
             - java
             - -jar
@@ -92,7 +92,7 @@ spec:
       containers:
         - name: member
           # Set by kustomization.yaml.
-          image: throughline/member
+          image: registry.invalid/throughline/member
           command:
             - java
             # Of the memory below; ./grid size says how much heap the cache needs. The rest: threads, buffers, classes.

@@ -3,6 +3,8 @@
 import json
 import os
 import re
+import shutil
+import subprocess
 from pathlib import Path
 from typing import Any, Iterator
 
@@ -57,6 +59,23 @@ SECURE = {
 SECURE_POD = SECURE["StatefulSet/member"]["spec"]["template"]["spec"]
 ADMIN_POD = SECURE["Deployment/admin"]["spec"]["template"]["spec"]
 
+COMPONENT = documents("backups/kustomization.yaml")[0]
+BACKUPS = {
+    f"{document['kind']}/{document['metadata']['name']}": document
+    for file in COMPONENT["resources"]
+    for document in documents("backups/" + file)
+}
+
+
+def archiving(name: str) -> dict[str, Any]:
+    patch = COMPONENT["patches"][0]
+    assert patch["target"] == {"kind": "Cluster"}
+    return jsonpatch.apply_patch(json.loads(json.dumps(CLUSTERS[name])), documents("backups/" + patch["path"])[0])
+
+
+def restored(name: str) -> dict[str, Any]:
+    return jsonpatch.apply_patch(archiving(name), documents("backups/restored.template.yaml")[0])
+
 
 @pytest.mark.parametrize("version", KUBERNETES)
 @pytest.mark.parametrize("name", [name for name in MANIFESTS if name not in CLUSTERS])
@@ -73,14 +92,20 @@ def test_an_unknown_field_would_be_noticed() -> None:
 
 
 if os.environ.get("CNPG_CRD"):
+    # The file has one definition, several documents, or the list that kubectl prints.
+    SCHEMAS = {
+        definition["spec"]["names"]["kind"]: definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+        for document in documents(os.environ["CNPG_CRD"])
+        for definition in document.get("items", [document])
+        if definition["metadata"]["name"].endswith(".cnpg.io") and definition["kind"] == "CustomResourceDefinition"
+    }
 
-    @pytest.mark.parametrize("name", CLUSTERS)
+    @pytest.mark.parametrize("name", [*CLUSTERS, *BACKUPS])
     def test_it_is_what_cloudnativepg_expects(name: str) -> None:
-        definition = yaml.safe_load(Path(os.environ["CNPG_CRD"]).read_text())
-        schema = definition["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+        forms = [BACKUPS[name]] if name in BACKUPS else [CLUSTERS[name], SECURE[name], archiving(name), restored(name)]
 
-        for cluster in CLUSTERS[name], SECURE[name]:
-            jsonschema.Draft7Validator(closed(schema["properties"]["spec"])).validate(cluster["spec"])
+        for manifest in forms:
+            jsonschema.Draft7Validator(closed(SCHEMAS[manifest["kind"]]["properties"]["spec"])).validate(manifest["spec"])
 
 
 def closed(schema: dict[str, Any]) -> dict[str, Any]:
@@ -340,3 +365,77 @@ def test_the_certificate_serves_members_in_both_directions_and_prometheus_checks
         "ca": {"secret": {"name": certificate["secretName"], "key": "ca.crt"}},
         "serverName": "throughline-member",
     }
+
+
+def test_no_image_is_pulled_until_a_registry_is_named() -> None:
+    """A name without a registry means Docker Hub, where a stranger may own the name throughline."""
+    (image,) = KUSTOMIZATION["images"]
+    used = {container["image"] for pod in (POD, ADMIN_POD) for container in pod["initContainers"] + pod["containers"]}
+
+    assert used == {image["name"]}
+    assert image["name"].split("/")[0].endswith(".invalid")
+    assert re.match(r"[^/]*[.:][^/]*/", image["newName"])
+    assert not re.match(r"([\w-]+\.)?(docker|ghcr|quay)\.io/throughline/", image["newName"])
+
+
+@pytest.mark.parametrize("name", CLUSTERS)
+def test_archive_mode_is_off_until_a_bucket_is_named(name: str) -> None:
+    """CloudNativePG's archive_command succeeds without a destination, which doctor would take for an archive."""
+    assert CLUSTERS[name]["metadata"]["annotations"] == {"cnpg.io/skipWalArchiving": "enabled"}
+    assert not archiving(name)["metadata"]["annotations"]
+
+
+@pytest.mark.parametrize("name", CLUSTERS)
+def test_every_shard_archives_into_the_bucket_and_has_a_schedule(name: str) -> None:
+    shard = CLUSTERS[name]["metadata"]["name"]
+    (plugin,) = archiving(name)["spec"]["plugins"]
+    schedule = BACKUPS[f"ScheduledBackup/{shard}"]["spec"]
+
+    assert plugin["isWALArchiver"]
+    assert "serverName" not in BACKUPS[f"ObjectStore/{plugin['parameters']['barmanObjectName']}"]["spec"]["configuration"]
+    assert schedule["cluster"] == {"name": shard}
+    assert (schedule["method"], schedule["pluginConfiguration"]) == ("plugin", {"name": plugin["name"]})
+    assert len(schedule["schedule"].split()) == 6
+
+
+def test_no_policy_keeps_a_shard_from_its_bucket() -> None:
+    policies = [manifest["spec"] for name, manifest in (MANIFESTS | SECURE).items() if name.startswith("NetworkPolicy/")]
+
+    assert [policy["podSelector"] for policy in policies if "Egress" in policy["policyTypes"]] == [MEMBERS["spec"]["selector"]]
+
+
+@pytest.mark.parametrize("name", CLUSTERS)
+def test_a_restored_shard_keeps_its_name_and_roles_and_archives_into_a_new_folder(name: str) -> None:
+    before, after = archiving(name), restored(name)
+    initdb, recovery = before["spec"]["bootstrap"]["initdb"], after["spec"]["bootstrap"]["recovery"]
+    (source,) = after["spec"]["externalClusters"]
+    (plugin,) = after["spec"]["plugins"]
+
+    assert after["metadata"]["labels"] == {"throughline.io/shard": before["metadata"]["name"]}
+    assert list(after["spec"]["bootstrap"]) == ["recovery"]
+    assert all(recovery[key] == initdb[key] for key in ("database", "owner", "secret"))
+    assert recovery["source"] == source["name"]
+    assert source["plugin"]["parameters"] == plugin["parameters"] | {"serverName": "@FROM@"}
+    assert plugin["isWALArchiver"]
+    assert plugin["parameters"]["serverName"] == "@TO@"
+    assert list(COMPONENT)[-1] == "patches"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "reason"),
+    [
+        (["2020-01-31T14:05:00Z", "shard-1"], "name the folder"),
+        ([".", "2020-01-31 14:05:00", "shard-1"], "in UTC"),
+        ([".", "2999-01-31T14:05:00Z", "shard-1"], "not in the past"),
+        ([".", "2020-01-31T14:05:00Z", "shard-1,shard-2"], "not the name of a shard"),
+    ],
+)
+def test_restore_refuses_wrong_arguments_before_it_asks_a_cluster(arguments: list[str], reason: str, tmp_path: Path) -> None:
+    # Without kubectl, this test can reach nobody's cluster.
+    for program in "bash", "date", "dirname":
+        (tmp_path / program).symlink_to(str(shutil.which(program)))
+    environment = {"PATH": str(tmp_path)}
+    run = subprocess.run([HERE / "restore", *arguments], capture_output=True, text=True, env=environment, check=False)
+
+    assert run.returncode == 1
+    assert reason in run.stderr

@@ -32,6 +32,7 @@
         <include>clients/python/throughline/*.py</include>
         <include>clients/python/throughline/py.typed</include>
         <include>deploy/kubernetes/*.yaml</include>
+        <include>deploy/kubernetes/backups/*.yaml</include>
         <include>deploy/kubernetes-secure/*.yaml</include>
         <include>docker/throughline.yaml</include>
         <include>docker/secure/*.yaml</include>
@@ -45,6 +46,7 @@
       <directory>..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
+        <include>deploy/kubernetes/restore</include>
         <include>docker/patroni/*</include>
         <include>docker/secrets/*</include>
       </includes>

@@ -1,0 +1,24 @@
+# A backup of each shard at once, and then every night. The first field of a schedule is the second.
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  name: shard-1
+spec:
+  cluster: {name: shard-1}
+  schedule: "0 0 2 * * *"
+  immediate: true
+  backupOwnerReference: cluster
+  method: plugin
+  pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata:
+  name: shard-2
+spec:
+  cluster: {name: shard-2}
+  schedule: "0 0 2 * * *"
+  immediate: true
+  backupOwnerReference: cluster
+  method: plugin
+  pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}
