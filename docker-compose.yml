@@ -81,7 +81,7 @@ services:
     restart: "no"
     network_mode: none
     environment:
-      SHARD_HOSTS: shard-1-a shard-1-b shard-1-c shard-2-a shard-2-b shard-2-c
+      SHARD_HOSTS: shard-1-a shard-1-b shard-1-c shard-2-a shard-2-b shard-2-c shard-3-a shard-3-b shard-3-c shard-4-a shard-4-b shard-4-c
     volumes:
       - secrets-shards:/secrets/shards
       - secrets-owner:/secrets/owner
@@ -195,6 +195,22 @@ services:
     # Members stop before the shards, and hand their partitions over first (docs/operations/members.md).
     stop_grace_period: 150s
     deploy: {resources: {limits: {cpus: "2", memory: 1g, pids: 2048}}}
+
+  # Runs "grid shards" with the owner's password at hand (docs/operations/containers.md).
+  shards:
+    <<: *service
+    image: throughline/member
+    pull_policy: never
+    profiles: [tools]
+    restart: "no"
+    entrypoint: [grid, shards]
+    networks: [shards]
+    volumes:
+      - ./config/hazelcast.yaml:/etc/throughline/hazelcast.yaml:ro
+      - *grid-throughline
+      - *members-secrets
+      - *owner-secrets
+    deploy: {resources: {limits: {cpus: "2", memory: 512m, pids: 256}}}
 
   # docker compose --profile demo up load, or once with other options: docker compose run --rm load --rate 500
   load:

@@ -74,6 +74,11 @@ services:
       certificates: {condition: service_completed_successfully}
       users: {condition: service_completed_successfully}
 
+  shards:
+    volumes:
+      - *settings
+      - *manager-secrets
+
   load:
     volumes:
       - *settings

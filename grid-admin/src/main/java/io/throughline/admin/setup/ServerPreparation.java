@@ -29,6 +29,7 @@ import io.throughline.mapstore.migration.Publications;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.UserTables;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.core.Utils;
 import org.postgresql.util.PasswordUtil;
 
@@ -60,6 +62,7 @@ public final class ServerPreparation {
     private final GridConfig config;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, Secret> passwordsByVerifier = new LinkedHashMap<>();
+    private @Nullable UncheckedIOException noReplicatorPassword;
 
     /**
      * @param replicator gives the password of the role with which standbys follow; asked only if the grid has standbys
@@ -78,7 +81,12 @@ public final class ServerPreparation {
         values.put("member", member.user());
         values.put("member_password", verifier(member.password()));
         if (listsStandbys()) {
-            values.put("replicator_password", verifier(replicator.get()));
+            try {
+                values.put("replicator_password", verifier(replicator.get()));
+            } catch (UncheckedIOException e) {
+                // A read-only folder cannot keep a new password, and servers whose standbys have a role need none.
+                noReplicatorPassword = e;
+            }
         }
     }
 
@@ -87,6 +95,16 @@ public final class ServerPreparation {
         String verifier = PasswordUtil.encodeScramSha256(password.value().toCharArray());
         passwordsByVerifier.put(verifier, password);
         return verifier;
+    }
+
+    private void requireReplicatorPassword() {
+        if (noReplicatorPassword != null) {
+            throw new StartRefusedException(
+                    "The standbys need the role replicator, whose password cannot be stored or read: "
+                            + noReplicatorPassword.getCause()
+                            + ". Put a password into secrets/replicator.password beside throughline.yaml, or create a role with REPLICATION yourself",
+                    noReplicatorPassword);
+        }
     }
 
     private boolean listsStandbys() {
@@ -115,6 +133,7 @@ public final class ServerPreparation {
 
     /** For psql, on the primary of each shard. Holds no password. */
     public String script() {
+        requireReplicatorPassword();
         List<PreparationStep> steps = replicatedSteps();
         steps.addAll(settingSteps());
         StringBuilder script = new StringBuilder("\\set ON_ERROR_STOP on\n" + UNTRACKED + "\n\\gexec\n");
@@ -255,7 +274,12 @@ public final class ServerPreparation {
             steps.addAll(settingSteps());
             List<ServerChange> changes = new ArrayList<>();
             for (PreparationStep step : steps) {
-                changes.addAll(servers.on(host, "reading what it has", connection -> step.missing(connection, values)));
+                List<ServerChange> ofStep =
+                        servers.on(host, "reading what it has", connection -> step.missing(connection, values));
+                if (step == REPLICATOR && !ofStep.isEmpty()) {
+                    requireReplicatorPassword();
+                }
+                changes.addAll(ofStep);
             }
             refuseWithoutRights(servers, changes);
             missing.put(host, changes);

@@ -23,15 +23,27 @@ public record ShardFiles(GridDirectory directory, Path throughlineYaml) {
 
     /** Tells whether an edit would change throughline.yaml, and fails if that change cannot be made. */
     public boolean needs(UnaryOperator<String> edit) throws IOException {
-        String yaml = GridFiles.decoded(throughlineYaml);
-        boolean changes = !edit.apply(yaml).equals(yaml);
-        if (changes && !Files.isWritable(throughlineYaml.toRealPath().resolveSibling(""))) {
+        boolean changes = differs(edit);
+        if (changes && !isInWritableFolder()) {
             throw new CommandFailed(
                     ExitCode.FAILED,
                     throughlineYaml
                             + " cannot be replaced by this user. Nothing was changed. Run this command as its owner, or on a copy of the folder.");
         }
         return changes;
+    }
+
+    public boolean differs(UnaryOperator<String> edit) throws IOException {
+        String yaml = GridFiles.decoded(throughlineYaml);
+        return !edit.apply(yaml).equals(yaml);
+    }
+
+    public boolean isReadOnly() throws IOException {
+        return !isInWritableFolder() || !Files.isWritable(throughlineYaml);
+    }
+
+    private boolean isInWritableFolder() throws IOException {
+        return Files.isWritable(throughlineYaml.toRealPath().resolveSibling(""));
     }
 
     /** @param added the URL of a shard that the edit adds, whose administrator a grid of {@code up --postgres} remembers */

@@ -64,7 +64,9 @@ public record SecureFolder(Path path, Path authorityKey) {
             WholeFile.write(throughlineYaml(), SecurityText.withMode(Files.readString(throughlineYaml()), mode));
         } catch (IOException | UncheckedIOException e) {
             throw new GridConfigException(
-                    throughlineYaml() + " cannot be edited (" + e.getMessage() + "). It must be writable, and in UTF-8",
+                    throughlineYaml() + " cannot be edited (" + e.getMessage()
+                            + "). It must be writable, and in UTF-8. Or set security.mode to " + mode.key()
+                            + " yourself, in that file or in the one that it is mounted from, and run this command again",
                     e);
         }
     }

@@ -21,11 +21,15 @@ public final class ShardsText {
 
     /** A shard that the file has already keeps its hosts. */
     public static String withShard(String yaml, ShardConfig shard) {
+        return new YamlText(yaml).withEntry(SHARDS, entry(shard)).yaml();
+    }
+
+    /** Returns the shard's line in the list of shards. */
+    public static String entry(ShardConfig shard) {
         List<String> hosts = shard.hosts().stream().map(HostAndPort::toString).toList();
         // YAML reads some names without quotes as numbers or truth values.
         String name = shard.name().matches("[a-z].*[-\\d].*") ? shard.name() : '"' + shard.name() + '"';
-        String line = name + ": {hosts: [\"" + String.join("\", \"", hosts) + "\"]}";
-        return new YamlText(yaml).withEntry(SHARDS, line).yaml();
+        return name + ": {hosts: [\"" + String.join("\", \"", hosts) + "\"]}";
     }
 
     public static String withoutShard(String yaml, String name) {

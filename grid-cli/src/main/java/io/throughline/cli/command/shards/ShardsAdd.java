@@ -7,6 +7,7 @@ import io.throughline.cli.ExitCode;
 import io.throughline.cli.command.up.PostgresOptions;
 import io.throughline.cli.local.OwnServers;
 import io.throughline.cli.local.PostgresRequest;
+import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -57,7 +59,7 @@ final class ShardsAdd implements Callable<Integer> {
             names = "--password-file",
             paramLabel = "FILE",
             description =
-                    "With --postgres: a file with that administrator's password, which is never stored. Default: the password in the URL, then PGPASSWORD, then a prompt.")
+                    "With --postgres: a file with that administrator's password, which is never stored. Default: the password in the URL, then the owner's if the URL names the owner of the tables, then PGPASSWORD, then a prompt.")
     private @Nullable Path passwordFile;
 
     @Mixin
@@ -110,7 +112,7 @@ final class ShardsAdd implements Callable<Integer> {
                 () -> {
                     dialogue.screen().sayRaw("Starting the servers of " + name + " …");
                     ShardConfig shard = servers.start(name);
-                    return apply(site, changes.addPrepared(shard), shard, null);
+                    return apply(changes.addPrepared(shard), fileEdit(site, config, shard), null);
                 },
                 outcome());
     }
@@ -128,24 +130,37 @@ final class ShardsAdd implements Callable<Integer> {
                     "--postgres: all shards of this grid use " + other.get()
                             + ". Give the same in the URL, or leave that part out.");
         }
-        PostgresUrl url = PostgresOptions.withPassword(given, "--password-file", passwordFile, dialogue.screen());
+        PostgresUrl url = PostgresOptions.withPassword(
+                withOwnersPassword(given, config), "--password-file", passwordFile, dialogue.screen());
         Function<ShardConfig, Administrator> present = preparation.administrators(site, dialogue.screen());
         ShardChanges.Plan plan = new ShardChanges(
                         config, asked -> asked.name().equals(name) ? url.login() : present.apply(asked))
                 .add(shard, () -> replicatorPassword(site), preparation.subscribersReady());
-        List<String> steps = new ArrayList<>(plan.steps());
-        if (plan.obstacles().isEmpty() && site.files().needs(yaml -> ShardsText.withShard(yaml, shard))) {
-            steps.add(fileStep(config));
-        }
-        return ShardsChange.withoutRows(steps, plan.obstacles(), () -> apply(site, plan, shard, url), outcome());
+        FileEdit file = fileEdit(site, config, shard);
+        return ShardsChange.withoutRows(plan.steps(), plan.obstacles(), () -> apply(plan, file, url), outcome())
+                .planning(file);
+    }
+
+    /** Servers that have the grid's roles and database need no other administrator, and the owner's file may be a pipe. */
+    private static PostgresUrl withOwnersPassword(PostgresUrl url, GridConfig config) {
+        Credentials owner = Objects.requireNonNull(config.migration()).credentials();
+        return url.password() == null && url.administrator().equals(owner.user())
+                ? url.withPassword(owner.password())
+                : url;
+    }
+
+    private FileEdit fileEdit(ShardsSite site, GridConfig config, ShardConfig shard) {
+        return new FileEdit(
+                site,
+                yaml -> ShardsText.withShard(ShardsText.withResharding(yaml), shard),
+                fileStep(config),
+                "set 'resharding: true' and add '" + ShardsText.entry(shard) + "' below 'shards'");
     }
 
     /** The file comes last, because members refuse one that names a shard which the grid never had. */
-    private static List<String> apply(
-            ShardsSite site, ShardChanges.Plan plan, ShardConfig shard, @Nullable PostgresUrl url) throws IOException {
-        List<String> notes = plan.apply();
-        site.files().edit(yaml -> ShardsText.withShard(ShardsText.withResharding(yaml), shard), url);
-        return notes;
+    private static List<String> apply(ShardChanges.Plan plan, FileEdit file, @Nullable PostgresUrl url)
+            throws IOException {
+        return ShardsChange.joined(plan.apply(), file.apply(url));
     }
 
     private static Secret replicatorPassword(ShardsSite site) {

@@ -5,6 +5,7 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.terminal.Sentence;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A planned change of a grid's shards.
@@ -31,6 +32,24 @@ record ShardsChange(
 
     static ShardsChange withoutRows(List<String> steps, List<String> obstacles, Work work, String outcome) {
         return new ShardsChange(steps, obstacles, List.of(), List.of(), false, work, outcome);
+    }
+
+    /** Adds the edit to the plan, unless the change is refused. The work applies it. */
+    ShardsChange planning(FileEdit file) throws IOException {
+        return obstacles.isEmpty()
+                ? new ShardsChange(
+                        joined(steps, file.steps()),
+                        obstacles,
+                        joined(warnings, file.warnings()),
+                        after,
+                        interruptible,
+                        work,
+                        outcome)
+                : this;
+    }
+
+    static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     void print(Screen screen) {

@@ -4,8 +4,6 @@ import io.throughline.admin.ShardChanges;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.member.init.ShardsText;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,18 +31,16 @@ final class ShardsEnable implements Callable<Integer> {
     private ShardsChange plan(ShardsSite site, GridConfig config) throws IOException {
         ShardChanges.Plan plan = new ShardChanges(config, preparation.administrators(site, dialogue.screen()))
                 .enable(preparation.subscribersReady());
-        List<String> steps = new ArrayList<>(plan.steps());
-        if (site.files().needs(ShardsText::withResharding)) {
-            steps.add("Write 'resharding: true' into " + config.file()
-                    + ". Add that line to all other copies of the file.");
-        }
+        FileEdit file = new FileEdit(
+                site,
+                ShardsText::withResharding,
+                "Write 'resharding: true' into " + config.file() + ". Add that line to all other copies of the file.",
+                "add the line 'resharding: true'");
         return ShardsChange.withoutRows(
-                steps,
-                plan.obstacles(),
-                () -> {
-                    site.files().edit(ShardsText::withResharding, null);
-                    return plan.apply();
-                },
-                "Partitions can move. './grid shards add NAME' adds a shard.");
+                        plan.steps(),
+                        plan.obstacles(),
+                        () -> ShardsChange.joined(file.apply(null), plan.apply()),
+                        "Partitions can move. './grid shards add NAME' adds a shard.")
+                .planning(file);
     }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -66,35 +67,47 @@ final class ShardsRemove implements Callable<Integer> {
             }
             return ShardsText.withoutShard(edited, name);
         };
+        FileEdit file = new FileEdit(
+                site,
+                edit,
+                "Write the remaining shards into " + config.file() + ".",
+                "take " + name + " out of 'shards'");
+        List<ShardConfig> remaining =
+                current.stream().filter(shard -> !shard.name().equals(name)).toList();
+        if (obstacles.isEmpty()
+                && file.isLeftToOperator()
+                && remaining.stream().map(ShardConfig::name).noneMatch(config.shardNames()::contains)) {
+            obstacles.add(config.file() + " is read-only, and would name no shard of this grid. First add '"
+                    + remaining.stream().map(ShardsText::entry).collect(Collectors.joining("' and '"))
+                    + "' below 'shards', in that file or in the one that it is mounted from.");
+        }
         if (obstacles.isEmpty() && servers != null) {
             obstacles.addAll(servers.obstaclesToDelete(name, config));
         }
         if (obstacles.isEmpty()) {
             steps.addAll(plan == null ? List.of() : plan.steps());
-            if (site.files().needs(edit)) {
-                steps.add("Write the remaining shards into " + config.file() + ".");
-            }
             if (servers != null) {
                 steps.add("Stop the three servers of " + name + ", and delete all their files.");
             }
         }
         return ShardsChange.withoutRows(
-                steps,
-                obstacles,
-                () -> {
-                    List<String> notes = plan == null ? List.of() : plan.apply();
-                    site.files().edit(edit, null);
-                    if (servers != null) {
-                        // The question may have waited for long.
-                        List<String> added = servers.obstaclesToDelete(name, config);
-                        if (!added.isEmpty()) {
-                            throw new CommandFailed(
-                                    ExitCode.FAILED, String.join(" ", added) + " Then run this command again.");
-                        }
-                        servers.delete(name);
-                    }
-                    return notes;
-                },
-                name + " is no longer a shard of this grid.");
+                        steps,
+                        obstacles,
+                        () -> {
+                            List<String> notes =
+                                    ShardsChange.joined(plan == null ? List.of() : plan.apply(), file.apply(null));
+                            if (servers != null) {
+                                // The question may have waited for long.
+                                List<String> added = servers.obstaclesToDelete(name, config);
+                                if (!added.isEmpty()) {
+                                    throw new CommandFailed(
+                                            ExitCode.FAILED, String.join(" ", added) + " Then run this command again.");
+                                }
+                                servers.delete(name);
+                            }
+                            return notes;
+                        },
+                        name + " is no longer a shard of this grid.")
+                .planning(file);
     }
 }

@@ -29,6 +29,11 @@ record ShardsSite(GridSource source, @Nullable OwnServers servers) implements Au
         return new ShardFiles(GridDirectory.at(source.folder()), source.throughlineYaml());
     }
 
+    /** Tells whether {@code ./grid up} made the grid's folder. */
+    boolean isOfUp() {
+        return source.supervision().isPresent();
+    }
+
     /** Returns null unless {@code ./grid up} runs this shard's servers. */
     @Nullable
     OwnServers serversOf(String shard) {
