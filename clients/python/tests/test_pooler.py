@@ -29,8 +29,8 @@ SHARING = {
 
 
 @contextmanager
-def behind_pgbouncer(grid: GridUnderTest, setting: str) -> Iterator[Path]:
-    """Yields a throughline.yaml in which a pooler is the only host of the first shard."""
+def behind_pgbouncer(grid: GridUnderTest, setting: str, server: str | None = None) -> Iterator[Path]:
+    """Yields a throughline.yaml in which a pooler is the only host of the first shard. By default it leads to the primary."""
     program = shutil.which("pgbouncer", path=f"{os.environ['PATH']}:/usr/sbin")
     if program is None:
         pytest.skip("PgBouncer is not installed (Debian: apt-get install pgbouncer)")
@@ -38,7 +38,7 @@ def behind_pgbouncer(grid: GridUnderTest, setting: str) -> Iterator[Path]:
         port = free.getsockname()[1]
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        host, server_port = grid.primary_addresses[SHARD].rsplit(":", 1)
+        host, server_port = (server or grid.primary_addresses[SHARD]).rsplit(":", 1)
         (folder / "users.txt").write_text(f'"throughline" "{grid.password}"\n')
         (folder / "pgbouncer.ini").write_text(
             f"[databases]\n* = host={host} port={server_port}\n[pgbouncer]\nlisten_addr = 127.0.0.1\n"

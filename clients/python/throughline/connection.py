@@ -13,6 +13,7 @@ from throughline import statements
 from throughline.pooler import refuse_unless_session
 from throughline.search import Search
 from throughline.server import ReadOnlyHost, Server, StandbyHost, only_primary
+from throughline.session import early_row, set_up
 from throughline.settings import Host
 from throughline.silence import SocketTimeout, bounded
 
@@ -83,7 +84,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         connection = super().connect(conninfo, autocommit=True, prepare_threshold=None, **parameters)
         connection.server = server
         try:
-            server.check_role(connection.execute(statements.ROLE).fetchone(), read_only)
+            server.check_role(early_row(connection, statements.ROLE), read_only)
             server.check_timeline((host.name, host.port), connection._timeline, read_only)
         except psycopg.Error:
             connection.close()
@@ -93,7 +94,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     def _timeline(self) -> int:
         """Returns 0 if the server does not tell. Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions."""
         try:
-            (timeline,) = self.execute(statements.TIMELINE).fetchone() or (0,)
+            (timeline,) = early_row(self, statements.TIMELINE)
         except psycopg.Error:
             if self.closed:
                 raise
@@ -103,6 +104,7 @@ class ShardConnection(psycopg.Connection[TupleRow]):
     def _verify(self, host: Host) -> None:
         try:
             refuse_unless_session(self, self.server.conninfo(host))
+            set_up(self)
             self.execute(statements.SESSION)
             asked = time.monotonic()
             row = self.execute(statements.WHOSE_SHARD_AND_CLOCK).fetchone()

@@ -14,6 +14,7 @@ from typing import Any, TypeVar
 import psycopg
 from psycopg.rows import TupleRow
 
+from throughline.session import early_row
 from throughline.silence import bounded
 
 R = TypeVar("R")
@@ -72,5 +73,4 @@ def _has(second: _Impatient | None, session: TupleRow) -> bool:
 
 
 def _session(connection: psycopg.Connection[TupleRow]) -> TupleRow:
-    # psycopg would prepare a query that it sees often, in whichever session it happens to have.
-    return connection.execute(_SESSION, prepare=False).fetchall()[0]
+    return early_row(connection, _SESSION)

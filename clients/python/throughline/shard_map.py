@@ -13,6 +13,7 @@ from throughline.pooler import SharedSessions, refuse_unless_session
 from throughline.routes import Placement, read_routes
 from throughline.search import Search
 from throughline.server import conninfo
+from throughline.session import set_up
 from throughline.settings import Settings
 
 _PAUSE_SECONDS = 0.5
@@ -48,6 +49,7 @@ def _ask(settings: Settings, shard: str) -> Placement:
     at, connection = Search(hosts, lambda host: psycopg.connect(conninfo(settings, host), autocommit=True)).run(hosts[0])
     with connection:
         refuse_unless_session(connection, conninfo(settings, at))
+        set_up(connection)
         refuse_other_formats(connection, settings)
         partitions = {name: owned for name, owned in connection.execute(statements.SHARD_MAP) if name != _PLAIN_NOTICE}
         routes = read_routes(connection)

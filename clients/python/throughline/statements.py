@@ -27,29 +27,15 @@ from throughline.table_statements import TableStatements, none_forgotten
 LOCK_LIMIT_MILLIS = 100
 
 # As the members' sessions have it (ShardDataSource.java): a server notices within ten seconds that this client is gone, and ends
-# what it left open, which may hold a row. What is stricter stays. Warnings must arrive: one of them says that a commit is on
-# the primary alone. And what waits for a lock keeps others waiting: lock_timeout bounds that wait alone, and aborts the statement
-# before its commit. With row_security off, a statement that a policy would filter fails instead of missing rows in silence. The
-# guards around a write need a new snapshot for each statement, whatever isolation level the role or the database prefers.
+# what it left open, which may hold a row. What is stricter stays. And what waits for a lock keeps others waiting: lock_timeout
+# bounds that wait alone, and aborts the statement before its commit.
 # "shards enable" finds this session by the advisory lock (CLIENT_LOCK in RoutesTable.java).
-# Without follows_routes, sql/routes/earlier_commands.sql could take the session for one of an earlier release.
-# The last four settings are for users' tables, and SessionSettings.java explains them.
 SESSION = f"""
 SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
 FROM (VALUES ('tcp_keepalives_idle', 5), ('tcp_keepalives_interval', 1), ('tcp_keepalives_count', 5),
              ('tcp_user_timeout', 10000)) AS session (name, own)
 UNION ALL SELECT pg_advisory_lock_shared(1953002095, 1668050548)::text
-UNION ALL SELECT set_config('throughline.follows_routes', 'on', false)
-UNION ALL SELECT set_config('client_min_messages', 'warning', false)
-UNION ALL SELECT set_config('row_security', 'off', false)
-UNION ALL SELECT set_config('default_transaction_isolation', 'read committed', false)
-UNION ALL SELECT set_config('lock_timeout', '{LOCK_LIMIT_MILLIS}ms', false)
-UNION ALL SELECT set_config('TimeZone', NULL, false)
-UNION ALL SELECT set_config('extra_float_digits', '1', false)
-UNION ALL SELECT set_config('bytea_output', 'hex', false)
-UNION ALL SELECT set_config('search_path', ltrim(string_agg(part, ',' ORDER BY btrim(part, ' "') = '$user', place)), false)
-FROM unnest(string_to_array(current_setting('search_path'), ',')) WITH ORDINALITY AS path (part, place)
-HAVING current_user = 'throughline' AND count(*) > 1"""
+UNION ALL SELECT set_config('lock_timeout', '{LOCK_LIMIT_MILLIS}ms', false)"""
 
 # libpq's target_session_attrs would believe the parameter in_hot_standby, of which PgBouncer reports the value from before a failover.
 ROLE = "SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean"

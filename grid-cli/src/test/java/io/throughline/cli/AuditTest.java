@@ -1,5 +1,9 @@
 package io.throughline.cli;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.throughline.localpostgres.UnusualSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -325,6 +329,37 @@ class AuditTest {
                     .isEqualTo("kv");
         } finally {
             client.getMap("blobs").set("audit-all", new byte[] {2});
+        }
+    }
+
+    @Test
+    void commands_reach_primaries_and_standbys_whatever_the_role_prefers() throws SQLException, IOException {
+        String key = "audit-\\'€";
+        map.put(key, "\\n €");
+        String primary = host(where(key), "primary");
+        sql(primary, "SET synchronous_commit = remote_apply; " + UnusualSettings.on("ROLE throughline"));
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .untilAsserted(() -> assertThat(where(key).findValuesAsText("role"))
+                            .containsExactlyInAnyOrder("primary", "standby", "standby"));
+            assertThat(grid.grid("status", "--json").json().findValuesAsText("role"))
+                    .containsOnly("primary", "standby");
+            remote.grid("audit").expect(ExitCode.DONE);
+
+            Path file = grid.newFile("unusual.ndjson");
+            grid.grid("export", "kv", file.toString()).expect(ExitCode.DONE);
+            Files.write(
+                    file,
+                    Files.readAllLines(file).stream()
+                            .filter(line -> line.contains("audit-\\"))
+                            .toList());
+            map.delete(key);
+            grid.grid("import", "kv", file.toString()).expect(ExitCode.DONE);
+            assertThat(map.get(key)).isEqualTo("\\n €");
+        } finally {
+            sql(primary, UnusualSettings.off("ROLE throughline"));
+            map.delete(key);
         }
     }
 

@@ -14,6 +14,7 @@ import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.Sending;
+import io.throughline.localpostgres.UnusualSettings;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
@@ -103,6 +104,21 @@ class UsersCommandTest {
         assertThat(grid.users("setup").expect(0).out()).contains("nothing to change");
         assertThat(grid.users("list").out().lines()).containsExactly("throughline_admin", "  admin, with every right");
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void users_are_managed_whatever_the_roles_prefer() throws IOException {
+        List<String> roles = List.of("ROLE dba", "ROLE throughline", "ROLE throughline_owner");
+        roles.forEach(role -> grid.everywhere(UnusualSettings.on(role)));
+        try {
+            grid.add("unusual --read kv --write orders").expect(0);
+            assertThat(grid.users("list").expect(0).out()).contains("unusual");
+            assertThat(problems()).isEmpty();
+            grid.users("remove unusual").expect(0);
+            assertThat(exists("unusual")).containsOnly("f");
+        } finally {
+            roles.forEach(role -> grid.everywhere(UnusualSettings.off(role)));
+        }
     }
 
     @Test

@@ -9,10 +9,12 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.admin.Poolers;
 import io.throughline.admin.inspection.ServerCheck;
 import io.throughline.client.direct.DirectGrid;
+import io.throughline.localpostgres.UnusualSettings;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.fixture.OneServerGrid;
 import io.throughline.mapstore.fixture.PgBouncer;
@@ -186,10 +188,13 @@ class PoolerTest {
         }
     }
 
-    /** PgBouncer tells every client the in_hot_standby of its first server connection, also after a promotion. */
+    /**
+     * PgBouncer tells every client the in_hot_standby of its first server connection, also after a promotion. It also repeats some of the
+     * roles' settings in each session.
+     */
     @Test
-    void a_failover_behind_session_mode_is_a_pause() throws Exception {
-        try (HandMadeServer primary = HandMadeServer.start();
+    void a_failover_behind_session_mode_is_a_pause_whatever_the_roles_prefer() throws Exception {
+        try (HandMadeServer primary = withUnusualRoles(HandMadeServer.start());
                 HandMadeServer standby = primary.standby("standby");
                 PgBouncer first = pooler(primary);
                 PgBouncer second = pooler(standby);
@@ -204,6 +209,14 @@ class PoolerTest {
                     .until(() -> standby.one(grid.database(), value).equals("before"));
             String url = "jdbc:postgresql://" + second.address() + "/" + grid.database();
             DriverManager.getConnection(url, "throughline", primary.password()).close();
+            GridConfig config = new GridConfigReader().read(grid.settings());
+            ShardConnections sessions = new ShardConnections(
+                    grid.database(), config.database().credentials(), config.connections(), "a test");
+            for (HostAndPort host : config.shards().get(0).hosts()) {
+                try (Connection session = sessions.host(host).getConnection()) {
+                    UnusualSettings.assertSetUp(session);
+                }
+            }
 
             primary.crash();
             standby.promote();
@@ -215,6 +228,16 @@ class PoolerTest {
             grid.map("kv").set("key", "after");
             assertThat(standby.one(grid.database(), value)).isEqualTo("after");
         }
+    }
+
+    private static HandMadeServer withUnusualRoles(HandMadeServer server) {
+        for (String role : List.of("ROLE throughline", "ROLE throughline_owner")) {
+            server.execute(
+                    "postgres",
+                    "CREATE " + role + " LOGIN PASSWORD '" + server.password() + "'",
+                    UnusualSettings.on(role));
+        }
+        return server;
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.throughline.cli.local;
 
+import io.throughline.admin.Poolers;
 import io.throughline.admin.Primaries;
 import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
@@ -153,7 +154,7 @@ public final class OwnServers implements AutoCloseable {
         source.setPassword(Secrets.read(secrets().postgres()));
         source.setSocketTimeout(ANSWER_SECONDS);
         List<String> found = new ArrayList<>();
-        try (Connection primary = source.getConnection()) {
+        try (Connection primary = Poolers.sessionsOnly(source).getConnection()) {
             for (String thing : column(primary, NOT_OURS)) {
                 found.add(name + " has your " + thing
                         + ", which would be deleted with its servers. Copy it elsewhere, and drop it.");

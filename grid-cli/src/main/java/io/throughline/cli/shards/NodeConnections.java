@@ -8,10 +8,8 @@ import io.throughline.mapstore.config.DatabaseConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
-import io.throughline.mapstore.internal.SessionSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -35,12 +33,12 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
         List<ShardConfig> shards = config.shards().stream()
                 .filter(shard -> shard.hosts().contains(host))
                 .toList();
-        return prepared(source(host, answerSeconds).getConnection(), shards, false, answerSeconds);
+        return checked(source(host, answerSeconds).getConnection(), shards, false, answerSeconds);
     }
 
     /** To whichever host is primary now. */
     public Connection primary(ShardConfig shard, int answerSeconds) throws SQLException {
-        return prepared(
+        return checked(
                 Primaries.connect(shard, host -> source(host, answerSeconds)), List.of(shard), true, answerSeconds);
     }
 
@@ -61,16 +59,10 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
         }
     }
 
-    /**
-     * With row_security off, a policy that would hide rows raises an error instead, so no export is short without a word. Without the
-     * second setting, sql/routes/earlier_commands.sql would take this program for an earlier release.
-     */
-    private Connection prepared(Connection connection, List<ShardConfig> shards, boolean needsRecord, int answerSeconds)
+    private Connection checked(Connection connection, List<ShardConfig> shards, boolean needsRecord, int answerSeconds)
             throws SQLException {
-        try (Statement statement = connection.createStatement()) {
+        try {
             connection.setNetworkTimeout(Runnable::run, answerSeconds * 1000); // The login may have had longer.
-            statement.execute(
-                    "SET row_security = off; SET throughline.follows_routes = on; " + SessionSettings.OF_DOCUMENTS);
             for (ShardConfig shard : shards) {
                 records.check(shard.name(), connection, needsRecord);
             }

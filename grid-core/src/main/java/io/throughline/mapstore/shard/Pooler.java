@@ -35,7 +35,7 @@ public final class Pooler {
 
     /** Process ids repeat between the servers behind one address. */
     private static final String SESSION =
-            "SELECT pg_backend_pid(), extract(epoch FROM pg_postmaster_start_time())::text";
+            readCommitted("SELECT pg_backend_pid(), extract(epoch FROM pg_postmaster_start_time())::text");
 
     /**
      * Changes nothing. Some proxies, such as RDS Proxy, share sessions only until a client sends a SET, and so are as good as session
@@ -48,11 +48,20 @@ public final class Pooler {
     private Pooler() {}
 
     /**
+     * Wraps statements for a session that is not set up yet, and leaves nothing in it. If the role or the database prefers serializable
+     * transactions, a standby refuses every query ({@code GetSerializableTransactionSnapshot} in predicate.c), and a primary may make
+     * a deferrable one wait. The transaction ends within the round trip, so a pooler in statement mode lets it pass.
+     */
+    static String readCommitted(String statements) {
+        return "BEGIN ISOLATION LEVEL READ COMMITTED;\n" + statements + ";\nCOMMIT";
+    }
+
+    /**
      * Opens a connection that keeps its session. Nothing is set in that session yet.
      *
      * @param driver has one host
      */
-    public static Connection connect(PGSimpleDataSource driver, @Nullable String user, @Nullable String password)
+    static Connection connect(PGSimpleDataSource driver, @Nullable String user, @Nullable String password)
             throws SQLException {
         Connection connection = driver.getConnection(user, password);
         try {
@@ -115,8 +124,10 @@ public final class Pooler {
     }
 
     private static Session sessionOf(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(SESSION)) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(SESSION);
+            statement.getMoreResults(); // The first result is that of BEGIN.
+            ResultSet row = statement.getResultSet();
             row.next();
             return new Session(row.getInt(1), row.getString(2));
         }

@@ -1,7 +1,6 @@
 package io.throughline.mapstore.shard;
 
 import io.throughline.mapstore.config.Credentials;
-import io.throughline.mapstore.internal.SessionSettings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,24 +16,18 @@ final class ShardDataSource implements ConnectionSource {
     /**
      * In a statement of its own, as a pooler in between refuses start parameters that it doesn't know. What is stricter stays, 0
      * stands for the system's own, and over a Unix socket nothing of it counts. A tcp_user_timeout is what ends a connection that
-     * still has something to send. Warnings must arrive: one of them says that a commit is on the primary alone.
+     * still has something to send.
      *
      * <p>PostgreSQL would plan a look for {@code key = ANY (…)} anew each time, which takes longer than the look, as it expects more of
      * a plan that knows the keys. A plan that stays is made while a table may still be small, and must not read it whole once it has grown.
      * What can only be read whole then counts as dear enough to be compiled, but isn't.
-     *
-     * <p>With row_security off, a statement that a policy would filter fails instead of missing rows in silence. The guards around a
-     * write need a new snapshot for each statement, whatever isolation level the role or the database prefers.
-     * Without follows_routes, sql/routes/earlier_commands.sql could take the session for one of an earlier release.
      */
     private static final String SESSION = """
             SELECT set_config(name, least(nullif(greatest(current_setting(name)::int, 0), 0), own)::text, false)
             FROM (VALUES ('tcp_keepalives_idle', 5), ('tcp_keepalives_interval', 1), ('tcp_keepalives_count', 5),
                          ('tcp_user_timeout', 10000)) AS session (name, own)
             UNION ALL SELECT set_config(name, own, false)
-            FROM (VALUES ('client_min_messages', 'warning'), ('plan_cache_mode', 'force_generic_plan'),
-                         ('enable_seqscan', 'off'), ('jit', 'off'), ('row_security', 'off'), ('throughline.follows_routes', 'on'),
-                         ('default_transaction_isolation', 'read committed')) AS session (name, own)""";
+            FROM (VALUES ('plan_cache_mode', 'force_generic_plan'), ('enable_seqscan', 'off'), ('jit', 'off')) AS session (name, own)""";
 
     private final PGSimpleDataSource driver;
     private final Credentials credentials;
@@ -50,10 +43,10 @@ final class ShardDataSource implements ConnectionSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        Connection connection = Pooler.connect(
+        Connection connection = SessionSettings.connect(
                 driver, credentials.user(), credentials.password().current());
         try (Statement statement = connection.createStatement()) {
-            statement.execute(SESSION + ";\n" + SessionSettings.OF_DOCUMENTS);
+            statement.execute(SESSION);
             connection.setNetworkTimeout(Runnable::run, (int) socketTimeout.toMillis());
             return connection;
         } catch (SQLException e) {

@@ -20,12 +20,8 @@ final class Standby {
     /** Of the pauses, which double from two milliseconds on: a commit takes a moment to arrive, also where all is well. */
     private static final int LONGEST_PAUSE = 10;
 
-    /**
-     * Whether it is fresh is looked at in a statement before the read, whose snapshot must be a later one. And a table that is locked
-     * on the primary is so here.
-     */
-    private static final String SESSION =
-            "SET default_transaction_isolation = 'read committed'; SET lock_timeout = '100ms'";
+    /** A table that is locked on the primary is locked here too. */
+    private static final String SESSION = "SET lock_timeout = '100ms'";
 
     private static final String WHOSE = "SELECT shard FROM throughline.grid";
 

@@ -12,6 +12,10 @@ final class Login {
 
     private static final long SHORTEST_LOGIN_SECONDS = 5;
 
+    /** A failover must work whatever a role or a database prefers. A standby refuses every query of a serializable transaction. */
+    private static final String OPTIONS = "-c default_transaction_isolation=read\\ committed -c statement_timeout=0"
+            + " -c lock_timeout=0 -c transaction_timeout=0 -c idle_session_timeout=0";
+
     private final String password;
 
     Login(Secrets secrets) {
@@ -27,6 +31,7 @@ final class Login {
         properties.setProperty("loginTimeout", Long.toString(Math.max(SHORTEST_LOGIN_SECONDS, patience.toSeconds())));
         properties.setProperty("socketTimeout", Long.toString(patience.toSeconds()));
         properties.setProperty("ApplicationName", "local-postgres");
+        properties.setProperty("options", OPTIONS);
         properties.setProperty("sslmode", "disable");
         properties.setProperty("gssEncMode", "disable");
         return DriverManager.getConnection("jdbc:postgresql://" + Site.HOST + ":" + port + "/" + database, properties);
