@@ -1,36 +1,45 @@
 package io.throughline.cli;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.throughline.localpostgres.UnusualSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
+import com.hazelcast.internal.metrics.LongGauge;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.cli.audit.Audit;
+import io.throughline.cli.audit.AuditConnections;
+import io.throughline.cli.audit.AuditResult;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.Sending;
 import io.throughline.localpostgres.Secrets;
+import io.throughline.localpostgres.UnusualSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +138,59 @@ class AuditTest {
         assertThat(map.getEntryView("audit-cold")).isNull();
         assertThat(expiration("audit-warm")).isEqualTo(expires);
         map.evict("audit-warm");
+    }
+
+    @Test
+    void a_small_map_takes_a_few_calls_and_the_next_map_no_new_connection() throws SQLException, InterruptedException {
+        List<String> keys =
+                IntStream.range(0, 300).mapToObj(n -> "audit-few-" + n).toList();
+        IMap<String, byte[]> blobs = client.getMap("blobs");
+        keys.stream()
+                .map(key ->
+                        blobs.setAsync(key, new byte[] {1}, 1, TimeUnit.HOURS).toCompletableFuture())
+                .toList()
+                .forEach(CompletableFuture::join);
+        HazelcastInstance memory = running.connectToMemory();
+        LongGauge calls = ((HazelcastClientProxy) memory)
+                .client
+                .getMetricsRegistry()
+                .newLongGauge("invocations.startedInvocations");
+        try (AuditConnections connections = new AuditConnections(running, Duration.ofMinutes(1))) {
+            long before = calls.read();
+            AuditResult result = audit(memory, connections, "blobs");
+
+            // Hazelcast's heartbeats count too.
+            assertThat(calls.read() - before).isBetween(2L, 100L);
+            assertThat(result.agrees()).isTrue();
+            assertThat(result.entries()).isGreaterThanOrEqualTo(keys.size());
+
+            List<Integer> sessions = sessionsOfCommands();
+            audit(memory, connections, "documents");
+            assertThat(sessionsOfCommands()).isNotEmpty().isSubsetOf(sessions);
+        } finally {
+            memory.shutdown();
+            blobs.evictAll();
+        }
+    }
+
+    private AuditResult audit(HazelcastInstance memory, AuditConnections connections, String name)
+            throws InterruptedException {
+        Audit.Options options = new Audit.Options(Set.of(), Duration.ofSeconds(5), false, false);
+        return new Audit(running, memory, connections, running.map(name), options, ProgressLine.onStandardError())
+                .run();
+    }
+
+    private List<Integer> sessionsOfCommands() throws SQLException {
+        List<Integer> sessions = new ArrayList<>();
+        try (Connection connection = superuser("shard-1/node-1");
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(
+                        "SELECT pid FROM pg_stat_activity WHERE application_name = 'throughline grid'")) {
+            while (rows.next()) {
+                sessions.add(rows.getInt(1));
+            }
+        }
+        return sessions;
     }
 
     @Test

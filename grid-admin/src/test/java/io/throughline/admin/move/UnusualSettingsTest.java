@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class UnusualSettingsTest {
 
     private static final String MAPS = """
+            members: 1
             partitions: 8
             maps:
               kv: {value-format: text, read-from: standby, whole-map-calls: stored}

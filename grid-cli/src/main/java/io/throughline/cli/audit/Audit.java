@@ -14,6 +14,7 @@ import io.throughline.mapstore.table.open.Tables;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Compares memory, primaries and standbys of one map while the grid runs. First, partition by partition, what its owner
- * holds with the primary's rows; then all rows of each shard with its standbys; then every key that differed once is looked
+ * Compares memory, primaries and standbys of one map while the grid runs. First what the members
+ * hold with the primary's rows; then all rows of each shard with its standbys; then every key that differed once is looked
  * at again, as a write in the middle looks like a difference too. One use.
  */
 public final class Audit {
@@ -43,12 +44,10 @@ public final class Audit {
      *
      * @param partitions all where it is empty
      * @param timeToLive of the map's entries
-     * @param patience for standbys that are behind
      * @param withValues whether the beginning of values is shown
      * @param repair whether entries in memory that differ are evicted
      */
-    public record Options(
-            Set<Integer> partitions, Duration timeToLive, Duration patience, boolean withValues, boolean repair) {
+    public record Options(Set<Integer> partitions, Duration timeToLive, boolean withValues, boolean repair) {
 
         public Options {
             partitions = Set.copyOf(partitions);
@@ -56,6 +55,7 @@ public final class Audit {
     }
 
     private final RunningGrid grid;
+    private final AuditConnections connections;
     private final Options options;
     private final Table table;
     private final MemberEntries members;
@@ -65,9 +65,16 @@ public final class Audit {
     private final Map<ShardNodes, Set<String>> suspects = new LinkedHashMap<>();
     private AuditProgress progress;
 
-    public Audit(RunningGrid grid, HazelcastInstance client, GridMapConfig map, Options options, ProgressLine line) {
+    public Audit(
+            RunningGrid grid,
+            HazelcastInstance client,
+            AuditConnections connections,
+            GridMapConfig map,
+            Options options,
+            ProgressLine line) {
         int count = grid.config().partitions();
         this.grid = grid;
+        this.connections = connections;
         this.options = options;
         this.table = Tables.of(map);
         this.members = new MemberEntries(client, table, count, options.withValues());
@@ -99,7 +106,8 @@ public final class Audit {
 
     /** Returns nothing if a move has come between. */
     private Optional<AuditResult> runOnce(GridConfig config, long begun) throws InterruptedException {
-        try (AuditedShards shards = new AuditedShards(grid, config, table.map(), options.patience())) {
+        try {
+            AuditedShards shards = new AuditedShards(grid, config, table.map(), connections);
             shards.all().forEach(shard -> suspects.put(shard, new LinkedHashSet<>()));
             compareMemory(shards);
             compareRows(shards);
@@ -133,16 +141,16 @@ public final class Audit {
 
     private void compareMemory(AuditedShards shards) {
         MemoryPass pass = new MemoryPass(members, queries, progress);
-        for (int partition : partitions) {
-            Optional<ShardNodes> owner = shards.owner(partition);
-            if (owner.isPresent()) {
-                try {
-                    add(shards, owner.get(), pass.suspects(partition, owner.get()));
-                } catch (SQLException e) {
-                    shards.leaveOut(owner.get(), e);
-                }
+        for (ShardNodes shard : shards.all()) {
+            List<Integer> owned = IntStream.of(partitions)
+                    .filter(partition -> shards.ownerOf(partition).equals(shard.shard()))
+                    .boxed()
+                    .toList();
+            try {
+                pass.run(owned, shard, keys -> add(shards, shard, keys));
+            } catch (SQLException e) {
+                shards.leaveOut(shard, e);
             }
-            progress.show();
         }
     }
 
@@ -152,7 +160,7 @@ public final class Audit {
                 .forEach((shard, keys) -> add(shards, shard, keys));
     }
 
-    private void add(AuditedShards shards, ShardNodes shard, Set<String> keys) {
+    private void add(AuditedShards shards, ShardNodes shard, Collection<String> keys) {
         Set<String> all = suspects.getOrDefault(shard, new LinkedHashSet<>());
         keys.stream().limit(MOST_SUSPECTS - all.size()).forEach(all::add);
         if (all.size() == MOST_SUSPECTS) {

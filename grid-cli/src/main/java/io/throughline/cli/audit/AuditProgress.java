@@ -21,9 +21,9 @@ final class AuditProgress {
         this.partitions = partitions;
     }
 
-    void partitionDone(int heldEntries) {
+    void partitionsDone(int number, int heldEntries) {
         entries.addAndGet(heldEntries);
-        partitionsDone.incrementAndGet();
+        partitionsDone.addAndGet(number);
     }
 
     void rowsDone(long number) {

@@ -4,7 +4,6 @@ import io.throughline.cli.CommandFailed;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.shards.KnownRoutes;
-import io.throughline.cli.shards.NodeConnections;
 import io.throughline.cli.shards.ServerErrors;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
@@ -13,7 +12,6 @@ import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The shards of a grid; one that can't be read is left out, with the reason. Not thread-safe. */
-final class AuditedShards implements AutoCloseable {
+final class AuditedShards {
 
     /** What a shard says about its rows. It may have copies of the moving partitions without serving them. */
     private record Standing(Placement placement, Set<Integer> moving) {}
@@ -38,18 +36,11 @@ final class AuditedShards implements AutoCloseable {
     private final Routes routes;
 
     /** @throws CommandFailed if no shard tells whose the partitions are */
-    AuditedShards(RunningGrid grid, GridConfig config, String map, Duration patience) {
+    AuditedShards(RunningGrid grid, GridConfig config, String map, AuditConnections connections) {
         this.config = config;
         this.movable = !grid.map(map).hasUserTable();
-        NodeConnections connections = NodeConnections.of(config);
         for (ShardConfig shard : config.shardsOf(grid.map(map))) {
-            nodes.put(
-                    shard.name(),
-                    new ShardNodes(
-                            connections,
-                            shard,
-                            host -> grid.source().node(shard.name(), host).name(),
-                            patience));
+            nodes.put(shard.name(), connections.of(config, shard));
         }
         this.map = map;
         this.routes = readRoutes();
@@ -139,20 +130,10 @@ final class AuditedShards implements AutoCloseable {
         return List.copyOf(nodes.values());
     }
 
-    /** Empty where it is left out. */
-    Optional<ShardNodes> owner(int partition) {
-        return Optional.ofNullable(nodes.get(ownerOf(partition)));
-    }
-
     /** Shards and nodes, by their names. */
     Map<String, String> leftOut() {
         Map<String, String> all = new LinkedHashMap<>(leftOut);
         nodes.values().forEach(shard -> all.putAll(shard.leftOut()));
         return all;
-    }
-
-    @Override
-    public void close() {
-        nodes.values().forEach(ShardNodes::close);
     }
 }

@@ -4,6 +4,7 @@ import com.hazelcast.client.HazelcastClientNotActiveException;
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.partition.PartitionService;
+import com.hazelcast.query.PartitionPredicate;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
 import io.throughline.cli.CommandFailed;
@@ -18,18 +19,27 @@ import io.throughline.mapstore.table.HeldValue;
 import io.throughline.mapstore.table.Table;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * What the members hold, a partition at a time, as its owner has it; a client can't reach backups. A query looks at memory
+ * What the members hold of some partitions, as their owners have it; a client can't reach backups. A query looks at memory
  * alone: it loads nothing, leaves each entry's life as it is, skips expired ones, and doesn't queue behind a store of its
- * partition (Hazelcast 5.7, PartitionScanRunner and QueryPartitionOperation). Its predicates are Hazelcast's own, which a
+ * partition (Hazelcast 5.7, PartitionScanRunner, QueryOperation and QueryPartitionOperation). Its predicates are Hazelcast's own, which a
  * member knows without Java serialization. Thread-safe.
  */
 final class MemberEntries {
 
     private static final String KEY = "__key";
+
+    /**
+     * An entry in memory. Keys of two types can have the same text.
+     *
+     * @param bytes of its key and value, as they were sent
+     */
+    record Held(String key, HeldValue value, long bytes) {}
 
     private final Table table;
     private final Evictor evictor;
@@ -82,29 +92,37 @@ final class MemberEntries {
     }
 
     /** @throws CommandFailed if the members can't tell */
-    Map<String, HeldValue> of(int partition) {
-        return query(partition, Predicates.alwaysTrue());
+    List<Held> of(List<Integer> some) {
+        if (some.size() == 1) {
+            return query(some.get(0), Predicates.alwaysTrue());
+        }
+        try {
+            Set<Object> keys = some.stream().map(this::keyIn).collect(Collectors.toSet());
+            return matching(Predicates.multiPartitionPredicate(keys, Predicates.alwaysTrue()));
+        } catch (HazelcastException | HazelcastClientNotActiveException together) {
+            // The answer may be too large for a member. Any other failure comes again, and is reported with its
+            // partition.
+            return some.stream()
+                    .flatMap(partition -> query(partition, Predicates.alwaysTrue()).stream())
+                    .toList();
+        }
     }
 
     /** Of these keys, which are all in the partition; those that aren't in memory are left out. */
     Map<String, HeldValue> of(int partition, Collection<String> keys) {
-        if (table.keyType().isSerialized()) {
-            // A predicate on the key would make the member deserialize it.
-            Map<String, HeldValue> held = of(partition);
-            held.keySet().retainAll(Set.copyOf(keys));
-            return held;
-        }
-        return query(
-                partition, Predicates.in(KEY, keys.stream().map(this::parse).toArray(Comparable<?>[]::new)));
+        // A predicate on a serialized key would make the member deserialize it.
+        Predicate<Object, Object> which = table.keyType().isSerialized()
+                ? Predicates.alwaysTrue()
+                : Predicates.in(KEY, keys.stream().map(this::parse).toArray(Comparable<?>[]::new));
+        Map<String, HeldValue> held = new LinkedHashMap<>();
+        query(partition, which).forEach(entry -> held.put(entry.key(), entry.value()));
+        held.keySet().retainAll(Set.copyOf(keys));
+        return held;
     }
 
-    private Map<String, HeldValue> query(int partition, Predicate<Object, Object> which) {
-        Map<String, HeldValue> held = new LinkedHashMap<>();
+    private List<Held> query(int partition, Predicate<Object, Object> which) {
         try {
-            entries.matching(Predicates.partitionPredicate(keyOfPartition.getOrDefault(partition, ""), which))
-                    .forEach(entry -> held.put(
-                            table.keyType().print(inFormat(table.keyType().isSerialized(), entry.getKey())),
-                            HeldValue.of(valueOf(entry.getValue()), withBeginning)));
+            return matching(Predicates.partitionPredicate(keyIn(partition), which));
         } catch (HazelcastException | HazelcastClientNotActiveException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,
@@ -112,7 +130,19 @@ final class MemberEntries {
                             + "). './grid status' shows what runs; audit again when the grid is ready.",
                     e);
         }
-        return held;
+    }
+
+    private String keyIn(int partition) {
+        return keyOfPartition.getOrDefault(partition, "");
+    }
+
+    private List<Held> matching(PartitionPredicate<Object, Object> predicate) {
+        return entries.matching(predicate).stream()
+                .map(entry -> new Held(
+                        table.keyType().print(inFormat(table.keyType().isSerialized(), entry.getKey())),
+                        HeldValue.of(valueOf(entry.getValue()), withBeginning),
+                        (long) entry.getKey().bytes().length + entry.getValue().bytes().length))
+                .toList();
     }
 
     void dropCopy(String key) {

@@ -58,6 +58,12 @@ final class ShardNodes implements AutoCloseable {
         return shard.name();
     }
 
+    /** Forgets which nodes were left out or not awaited. The connections stay. */
+    void beginAnew() {
+        leftOut.clear();
+        unawaited.clear();
+    }
+
     /** Why nodes were left out, by their names. */
     Map<String, String> leftOut() {
         return leftOut;

@@ -56,6 +56,7 @@ final class ValuesPass {
         Rows rows = new Rows(shard);
         try {
             table.export().read(primary, new Table.Range(null, null), rows);
+            primary.setAutoCommit(true); // Later queries must not keep their locks in an open transaction.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("the audit was interrupted", e);

@@ -9,6 +9,7 @@ import io.throughline.admin.move.MoveOptions;
 import io.throughline.cli.ExitCode;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.audit.Audit;
+import io.throughline.cli.audit.AuditConnections;
 import io.throughline.cli.audit.AuditResult;
 import io.throughline.cli.client.Caller;
 import io.throughline.cli.fixture.InProcess;
@@ -312,10 +313,11 @@ class ReadersAcrossMovesTest {
                 StandardCharsets.UTF_8);
         RunningGrid running = RunningGrid.of(GridSource.in(folder, Map.of()), Caller.OWNER);
         HazelcastInstance client = running.connectToMemory();
-        try {
-            Audit.Options options = new Audit.Options(Set.of(), Duration.ZERO, Duration.ofMinutes(1), false, false);
-            AuditResult result =
-                    new Audit(running, client, running.map("kv"), options, new ProgressLine(terminal, true)).run();
+        try (AuditConnections connections = new AuditConnections(running, Duration.ofMinutes(1))) {
+            Audit.Options options = new Audit.Options(Set.of(), Duration.ZERO, false, false);
+            AuditResult result = new Audit(
+                            running, client, connections, running.map("kv"), options, new ProgressLine(terminal, true))
+                    .run();
             assertThat(moved).isTrue();
             assertThat(result.differences()).isEmpty();
             assertThat(result.rows()).isEqualTo(KEYS.size());

@@ -12,6 +12,7 @@ import io.throughline.cli.GridAccessOptions;
 import io.throughline.cli.JsonOption;
 import io.throughline.cli.RunningGrid;
 import io.throughline.cli.audit.Audit;
+import io.throughline.cli.audit.AuditConnections;
 import io.throughline.cli.audit.AuditResult;
 import io.throughline.cli.shards.ExistingMaps;
 import io.throughline.cli.shards.ShardWarnings;
@@ -113,7 +114,7 @@ public final class AuditCommand implements Callable<Integer> {
         Duration patience = Duration.ofSeconds(Math.max(0, wait));
         Map<String, AuditResult> results = new LinkedHashMap<>();
         HazelcastInstance client = running.connectToMemory();
-        try {
+        try (AuditConnections connections = new AuditConnections(running, patience)) {
             ExistingMaps audited =
                     named.isEmpty() ? allMaps(running.config(), client, patience) : new ExistingMaps(named, Map.of());
             if (!audited.unread().isEmpty()) {
@@ -128,10 +129,16 @@ public final class AuditCommand implements Callable<Integer> {
                     continue;
                 }
                 Duration timeToLive = Inspection.timeInMemory(hazelcast, running.config(), map);
-                Audit.Options options = new Audit.Options(wanted, timeToLive, patience, values, repair);
+                Audit.Options options = new Audit.Options(wanted, timeToLive, values, repair);
                 results.put(
                         map.name(),
-                        new Audit(running, client, running.map(map.name()), options, ProgressLine.onStandardError())
+                        new Audit(
+                                        running,
+                                        client,
+                                        connections,
+                                        running.map(map.name()),
+                                        options,
+                                        ProgressLine.onStandardError())
                                 .run());
             }
         } finally {
