@@ -1,5 +1,6 @@
 # The whole grid on one machine with Docker: docker compose up --wait
 # What runs, how to reach it, what to set and what a failover costs: docs/operations/containers.md
+# Every image named throughline/… is built here. Without "pull_policy: never", Compose would first ask Docker Hub for that name.
 name: throughline
 
 x-service: &service
@@ -36,6 +37,7 @@ x-grid-build: &grid-build
 x-etcd: &etcd
   <<: *service
   image: throughline/etcd
+  pull_policy: never
   env_file: config/etcd/etcd.env
   networks: [consensus]
   healthcheck:
@@ -47,6 +49,7 @@ x-etcd: &etcd
 x-postgres: &postgres
   <<: *service
   image: throughline/patroni
+  pull_policy: never
   networks: [shards, consensus]
   # Patroni starts and reaps PostgreSQL. Its sockets and its password file are in memory.
   tmpfs:
@@ -68,8 +71,14 @@ x-postgres: &postgres
   stop_grace_period: 60s
   deploy: {resources: {limits: {cpus: "2", memory: 1g, pids: 512}}}
 
-x-shard-1: &shard-1 {PATRONI_SCOPE: shard-1}
-x-shard-2: &shard-2 {PATRONI_SCOPE: shard-2}
+# Each shard's primary archives its WAL and takes backups (docs/operations/backup.md).
+x-backups: &backups
+  BACKUPS: ${BACKUPS:-on}
+  BACKUP_HOURS: ${BACKUP_HOURS:-24}
+  BACKUPS_KEPT: ${BACKUPS_KEPT:-4}
+
+x-shard-1: &shard-1 {<<: *backups, PATRONI_SCOPE: shard-1}
+x-shard-2: &shard-2 {<<: *backups, PATRONI_SCOPE: shard-2}
 
 services:
   # Makes the passwords and the shards' certificate on first use and ends. Its image gives the volumes their owner, so no other copies into them (nocopy).
@@ -77,6 +86,7 @@ services:
   secrets:
     <<: *service
     image: throughline/secrets
+    pull_policy: never
     build: {<<: *build, target: secrets}
     restart: "no"
     network_mode: none
@@ -111,6 +121,7 @@ services:
     environment: *shard-1
     volumes:
       - shard-1-a:/var/lib/postgresql
+      - &repository ${BACKUP_VOLUME:-backups}:/var/lib/pgbackrest
       - &patroni-config ./config/patroni:/etc/patroni:ro
       - &shards-secrets secrets-shards:/run/secrets/shards:ro,nocopy
       - &owner-secrets secrets-owner:/run/secrets/owner:ro,nocopy
@@ -119,33 +130,34 @@ services:
     <<: *postgres
     hostname: shard-1-b
     environment: *shard-1
-    volumes: ["shard-1-b:/var/lib/postgresql", *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
+    volumes: ["shard-1-b:/var/lib/postgresql", *repository, *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
   shard-1-c:
     <<: *postgres
     hostname: shard-1-c
     environment: *shard-1
-    volumes: ["shard-1-c:/var/lib/postgresql", *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
+    volumes: ["shard-1-c:/var/lib/postgresql", *repository, *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
 
   shard-2-a:
     <<: *postgres
     hostname: shard-2-a
     environment: *shard-2
-    volumes: ["shard-2-a:/var/lib/postgresql", *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
+    volumes: ["shard-2-a:/var/lib/postgresql", *repository, *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
   shard-2-b:
     <<: *postgres
     hostname: shard-2-b
     environment: *shard-2
-    volumes: ["shard-2-b:/var/lib/postgresql", *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
+    volumes: ["shard-2-b:/var/lib/postgresql", *repository, *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
   shard-2-c:
     <<: *postgres
     hostname: shard-2-c
     environment: *shard-2
-    volumes: ["shard-2-c:/var/lib/postgresql", *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
+    volumes: ["shard-2-c:/var/lib/postgresql", *repository, *patroni-config, *shards-secrets, *owner-secrets, *grid-secrets]
 
   # Makes schemas and tables and ends: members do without the password of the role that owns them.
   migrate:
     <<: *service
     image: throughline/member
+    pull_policy: never
     build: {<<: *grid-build, target: member}
     restart: "no"
     entrypoint: [java, -jar, /opt/throughline/grid-member.jar, migrate]
@@ -170,6 +182,7 @@ services:
   member:
     <<: *service
     image: throughline/member
+    pull_policy: never
     scale: 3
     environment:
       JAVA_OPTIONS: ${MEMBER_JAVA_OPTIONS:--Xms256m -Xmx512m -XX:+UseSerialGC}
@@ -216,6 +229,7 @@ services:
   load:
     <<: *service
     image: throughline/load
+    pull_policy: never
     build: {<<: *grid-build, target: load}
     profiles: [demo]
     restart: "no"
@@ -233,6 +247,7 @@ services:
   prometheus:
     <<: *service
     image: throughline/prometheus
+    pull_policy: never
     build: {<<: *build, target: prometheus}
     command:
       - --config.file=/etc/prometheus/prometheus.yaml
@@ -330,6 +345,7 @@ volumes:
   shard-2-a: {}
   shard-2-b: {}
   shard-2-c: {}
+  backups: {}
   prometheus: {}
   grafana: {}
   management-center: {}

@@ -37,12 +37,12 @@ RUN groupadd --system --gid 902 postgres \
     && echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.conf \
     && apt-get update \
     && apt-get install -y --no-install-recommends \
-        "postgresql-${POSTGRESQL}" 'patroni=4.*' python3-etcd python3-dnspython python3-psycopg2 \
+        "postgresql-${POSTGRESQL}" 'patroni=4.*' python3-etcd python3-dnspython python3-psycopg2 pgbackrest \
     && rm -rf /var/lib/apt/lists/* /var/cache/* /var/log/* \
-    && install -d -o postgres -g postgres -m 700 /var/lib/postgresql /run/patroni \
+    && install -d -o postgres -g postgres -m 700 /var/lib/postgresql /var/lib/pgbackrest /run/patroni \
     && install -d -o postgres -g postgres -m 755 /run/postgresql
 ENV PATH=/usr/lib/postgresql/${POSTGRESQL}/bin:/usr/local/bin:/usr/bin:/bin
-COPY patroni/run-patroni patroni/post-bootstrap patroni/allow-users /usr/local/bin/
+COPY patroni/ /usr/local/bin/
 USER 902:902
 VOLUME /var/lib/postgresql
 ENTRYPOINT ["run-patroni"]

@@ -4,6 +4,7 @@
 
 x-task: &task
   image: throughline/member
+  pull_policy: never
   restart: "no"
   read_only: true
   cap_drop: [ALL]

@@ -1,4 +1,5 @@
-# A node of a shard under Patroni 4. Names, addresses and passwords come from the environment (docker/patroni/run-patroni).
+# A node of a shard under Patroni 4. docker/patroni/run-patroni adds its name, its passwords and the archiving of WAL, and
+# replaces the addresses and paths in this file with its variables.
 # Every key: https://patroni.readthedocs.io/en/latest/yaml_configuration.html
 namespace: /throughline/
 
@@ -102,7 +103,7 @@ bootstrap:
 postgresql:
   listen: 0.0.0.0:5432
   data_dir: /var/lib/postgresql/data
-  # patronictl and Patroni's own superuser: the system user of this container, without a password.
+  # patronictl and Patroni's own superuser: the system user that runs Patroni, without a password.
   use_unix_socket: true
   pgpass: /run/patroni/pgpass
   parameters:
@@ -129,12 +130,14 @@ postgresql:
       username: rewinder
   # Only the networks that this container is in, by TLS, and a password for everyone.
   pg_hba:
-    - local   all         postgres                               peer
+    - local   all         postgres                               peer map=patroni
     - hostssl replication replicator                    samenet  scram-sha-256
     - hostssl postgres    rewinder                      samenet  scram-sha-256
     - hostssl throughline throughline,throughline_owner samenet  scram-sha-256
     # These roles exist only on a secure grid (docker/secure.yml). Members check a user's password by logging in with it.
     - hostssl throughline user_manager,+throughline_users samenet scram-sha-256
+  pg_ident:
+    - patroni postgres postgres
   # A former primary may have commits that nobody was told of. It is rewound, or else cloned anew, without being asked.
   remove_data_directory_on_rewind_failure: true
   remove_data_directory_on_diverged_timelines: true

@@ -47,6 +47,7 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>deploy/kubernetes/restore</include>
+        <include>docker/etcd/*</include>
         <include>docker/patroni/*</include>
         <include>docker/secrets/*</include>
       </includes>

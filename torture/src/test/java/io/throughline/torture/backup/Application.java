@@ -13,14 +13,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /** A resilient client that puts new keys without a break, also while the shard is restored, and notes what was acknowledged. */
 final class Application implements AutoCloseable {
 
     record Put(String key, Instant sent, Instant acknowledged) {}
+
+    /** How a restore is given its moment. */
+    static final DateTimeFormatter MOMENT =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
 
     private final HazelcastInstance hazelcast;
     private final ResilientGrid grid;
@@ -28,16 +35,21 @@ final class Application implements AutoCloseable {
     private final Thread writer = new Thread(this::write, "application");
     private volatile boolean closed;
 
-    Application(Site site) throws IOException {
+    Application(List<String> members, Path folder) throws IOException {
         ClientConfig config = new YamlClientConfigBuilder("../config/hazelcast-client.yaml").build();
-        config.getNetworkConfig().setAddresses(site.members());
+        config.getNetworkConfig().setAddresses(members);
         hazelcast = HazelcastClient.newHazelcastClient(config);
-        grid = ResilientGrid.open(hazelcast, site.folder().resolve(Path.of("grid", "throughline.yaml")));
+        grid = ResilientGrid.open(hazelcast, folder.resolve(Path.of("grid", "throughline.yaml")));
         writer.start();
     }
 
     ResilientMap<String> kv() {
         return grid.map("kv");
+    }
+
+    /** Deletes every row of the map, as a stock client can. */
+    void clear() {
+        hazelcast.getMap("kv").clear();
     }
 
     private void write() {
@@ -60,8 +72,8 @@ final class Application implements AutoCloseable {
         await().atMost(Duration.ofMinutes(2)).until(() -> acknowledged.size() > before + 110);
     }
 
-    List<Put> acknowledged() {
-        return List.copyOf(acknowledged);
+    List<String> keys(Predicate<Put> which) {
+        return acknowledged.stream().filter(which).map(Put::key).toList();
     }
 
     @Override

@@ -4,25 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.handmade.HandMadeServer;
-import io.throughline.torture.backup.Application.Put;
 import io.throughline.torture.docs.Page;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows docs/operations/backup.md with the page's own commands, while an application keeps writing. */
 @Tag("slow")
 class BackupPageTest {
-
-    private static final DateTimeFormatter TARGET =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
 
     private static final String WAITING_COMMIT =
             "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep')";
@@ -38,7 +31,7 @@ class BackupPageTest {
     void a_shard_is_restored_to_the_moment_before_a_mistake() throws IOException {
         try (Site site = new Site(1)) {
             startGrid(site);
-            try (Application application = new Application(site)) {
+            try (Application application = new Application(site.members(), site.folder())) {
                 Instant target = backUpAndMakeAMistake(site, application);
                 restoreShard(site, application, target);
             }
@@ -50,7 +43,7 @@ class BackupPageTest {
     void the_whole_page_brings_back_what_a_mistake_destroyed() throws IOException {
         try (Site site = new Site(3)) {
             startGrid(site);
-            try (Application application = new Application(site)) {
+            try (Application application = new Application(site.members(), site.folder())) {
                 Instant target = backUpAndMakeAMistake(site, application);
                 fetchSomeRows(site, application);
                 application.kv().put("order:17", "a second mistake");
@@ -59,7 +52,7 @@ class BackupPageTest {
             }
             site.run(page.blocksOf("Export a map"));
         }
-        assertThat(page.unread()).containsExactly("Names on this page", "Other set-ups");
+        assertThat(page.unread()).containsExactly("Names on this page", "With Patroni or Compose");
     }
 
     /** Standbys and members are first started the same way as after a restore. */
@@ -83,7 +76,7 @@ class BackupPageTest {
         application.kv().put("customer:4", "before");
         application.awaitMorePuts();
         Instant target = Instant.now();
-        site.target(TARGET.format(target));
+        site.target(Application.MOMENT.format(target));
         application.kv().remove("order:17");
         application.kv().put("customer:4", "after");
         application.awaitMorePuts();
@@ -108,7 +101,7 @@ class BackupPageTest {
         await("the application's write waits for a standby")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> site.query(site.primary(), WAITING_COMMIT).equals("t"));
-        assertThat(keys(application, put -> put.acknowledged().isAfter(down)))
+        assertThat(application.keys(put -> put.acknowledged().isAfter(down)))
                 .as("puts that were acknowledged without a standby")
                 .isEmpty();
         assertThat(site.query(site.primary(), "SELECT bool_and(fenced), count(*) FROM throughline.writer"))
@@ -121,7 +114,7 @@ class BackupPageTest {
         assertOnlyLaterWritesAreUndone(site, application, target, down);
     }
 
-    private static String with(String command, List<String> blocks) {
+    static String with(String command, List<String> blocks) {
         return blocks.stream()
                 .filter(block -> block.contains(command))
                 .findFirst()
@@ -145,18 +138,13 @@ class BackupPageTest {
 
     private static void assertOnlyLaterWritesAreUndone(Site site, Application application, Instant target, Instant down)
             throws IOException {
-        List<String> before = keys(application, put -> put.acknowledged().isBefore(target));
-        List<String> undone = keys(
-                application,
+        List<String> before = application.keys(put -> put.acknowledged().isBefore(target));
+        List<String> undone = application.keys(
                 put -> put.sent().isAfter(target) && put.acknowledged().isBefore(down));
-        List<String> since = keys(application, put -> put.acknowledged().isAfter(down));
+        List<String> since = application.keys(put -> put.acknowledged().isAfter(down));
         List<String> rows = site.query(site.primary(), "SELECT string_agg(key, ' ') FROM kv.entries WHERE value = 'v'")
                 .transform(keys -> List.of(keys.split(" ")));
         assertThat(List.of(before, undone, since)).noneMatch(List::isEmpty);
         assertThat(rows).containsAll(before).containsAll(since).doesNotContainAnyElementsOf(undone);
-    }
-
-    private static List<String> keys(Application application, Predicate<Put> which) {
-        return application.acknowledged().stream().filter(which).map(Put::key).toList();
     }
 }

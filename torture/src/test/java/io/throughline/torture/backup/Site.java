@@ -1,25 +1,18 @@
 package io.throughline.torture.backup;
 
 import static java.util.stream.Collectors.joining;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.throughline.cli.GridMain;
 import io.throughline.localpostgres.TemporaryFolder;
 import io.throughline.localpostgres.account.Account;
 import io.throughline.localpostgres.folder.Tree;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.localpostgres.internal.PortClaims;
-import io.throughline.mapstore.internal.JvmFlags;
-import io.throughline.member.MemberCommand;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The machines of docs/operations/backup.md, all on this one: three servers of Debian's PostgreSQL, up to three members, and the operator. It runs a block
@@ -30,26 +23,9 @@ final class Site implements AutoCloseable {
     private static final int MACHINES = 3;
     private static final int FIRST_MEMBER_PORT = 24_600;
 
-    /** A standby's postgresql.conf is a copy of the primary's, so the port is given at each start. */
-    private static final String FUNCTIONS = """
-            set -euo pipefail
-            postgres_service() { pg_ctl "$1" -l "$WORK/postgres-$PGPORT.log" -o "-p $PGPORT" > /dev/null; }
-            grid() { "$JAVA" $JAVA_FLAGS %s "$@"; }
-            grid-member() { "$JAVA" $JAVA_FLAGS %s "$@"; }
-            member_service() {
-              if [ "$1" = start ]; then
-                "$JAVA" $JAVA_FLAGS %2$s --config "$GRID" --name "member-$MEMBER_PORT" --address 127.0.0.1 \\
-                    --port "$MEMBER_PORT" --health-port "$HEALTH_PORT" >> "member-$MEMBER_PORT.log" 2>&1 &
-                echo $! > "member-$MEMBER_PORT.pid"
-              else
-                kill "$(cat "member-$MEMBER_PORT.pid")"
-                while grep -qs member "/proc/$(cat "member-$MEMBER_PORT.pid")/cmdline"; do sleep 0.1; done
-              fi
-            }
-            """.formatted(GridMain.class.getName(), MemberCommand.class.getName());
-
-    private final Path programs = debianPrograms();
+    private final Path programs = Shell.debianPrograms();
     private final Path folder = TemporaryFolder.create("backup-page-");
+    private final Shell shell = new Shell(folder, programs.toString());
     private final PortClaims ports = new PortClaims();
     private final List<Integer> freePorts = ports.take(2 * MACHINES + 1, List.of(), FIRST_MEMBER_PORT);
     private final List<HandMadeServer> servers = new ArrayList<>();
@@ -58,14 +34,6 @@ final class Site implements AutoCloseable {
 
     Site(int members) {
         this.members = members;
-    }
-
-    private static Path debianPrograms() {
-        Path programs = HandMadeServer.installedPrograms();
-        assumeTrue(
-                Files.isDirectory(programs) && Files.isExecutable(Path.of("/usr/bin/pgbackrest")),
-                "Debian's PostgreSQL or pgBackRest is not installed (apt-get install postgresql pgbackrest)");
-        return programs;
     }
 
     /** Makes the servers, and has {@code init} prepare the first. The others are stopped and are no standbys yet. */
@@ -162,12 +130,12 @@ final class Site implements AutoCloseable {
         names.put("TARGET", target);
         names.put("COPY", folder + "/copy");
         names.put("COPY_PORT", freePorts.get(2 * MACHINES).toString());
-        return shell(Account.current().command(List.of("bash", "-c", FUNCTIONS + script)), names, script);
+        return shell.asServer(script, names);
     }
 
     private void onMembersMachines(String script) throws IOException {
         for (int machine = 0; machine < members; machine++) {
-            withJava(
+            shell.withJava(
                     script,
                     Map.of(
                             "MEMBER_PORT", freePorts.get(machine).toString(),
@@ -176,68 +144,12 @@ final class Site implements AutoCloseable {
     }
 
     String onOperatorsMachine(String script) throws IOException {
-        return withJava(script, Map.of());
+        return shell.withJava(script, Map.of());
     }
 
-    private String withJava(String script, Map<String, String> more) throws IOException {
-        Map<String, String> names = new HashMap<>(more);
-        names.put("JAVA", System.getProperty("java.home") + "/bin/java");
-        names.put("CLASSPATH", classPath());
-        names.put("JAVA_FLAGS", String.join(" ", JvmFlags.member()) + " -Xmx512m -XX:TieredStopAtLevel=1");
-        names.put("GRID", folder + "/grid");
-        return shell(List.of("bash", "-c", FUNCTIONS + script), names, script);
-    }
-
-    private static String classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(":"))
-                .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                .collect(joining(":"));
-    }
-
-    private String shell(List<String> command, Map<String, String> names, String script) throws IOException {
-        Path output = Files.createTempFile(folder, "output-", ".txt");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
-        builder.environment().putAll(names);
-        builder.environment().put("WORK", folder.toString());
-        builder.environment().put("PATH", programs + ":/usr/bin:/bin");
-        long begin = System.nanoTime();
-        Process shell = builder.start();
-        shell.getOutputStream().close();
-        shell.onExit().completeOnTimeout(shell, 3, TimeUnit.MINUTES).join();
-        String printed = Files.readString(output);
-        System.out.printf("%s%n(%d ms)%n%s%n", script.strip(), (System.nanoTime() - begin) / 1_000_000, printed);
-        if (shell.isAlive() || shell.exitValue() != 0) {
-            shell.descendants().forEach(ProcessHandle::destroyForcibly);
-            shell.destroyForcibly();
-            throw new AssertionError("this failed or did not end:\n" + script + "\n" + printed + logs());
-        }
-        return printed;
-    }
-
-    private String logs() throws IOException {
-        StringBuilder ends = new StringBuilder();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path log :
-                    files.filter(file -> file.toString().endsWith(".log")).toList()) {
-                List<String> lines = Files.readAllLines(log);
-                ends.append("\n--- ").append(log).append('\n');
-                ends.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 15), lines.size())));
-            }
-        }
-        return ends.toString();
-    }
-
-    /** Members and the copy are no children of this JVM, so they are known by this site's folder in their command lines. */
     @Override
     public void close() {
-        List<ProcessHandle> left = ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(folder + "/"))
-                .toList();
-        left.forEach(ProcessHandle::destroyForcibly);
+        Shell.killAllIn(folder);
         servers.forEach(HandMadeServer::close);
         Tree.delete(folder);
         ports.close();

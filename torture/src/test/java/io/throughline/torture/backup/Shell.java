@@ -1,0 +1,134 @@
+package io.throughline.torture.backup;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.throughline.cli.GridMain;
+import io.throughline.localpostgres.account.Account;
+import io.throughline.localpostgres.handmade.HandMadeServer;
+import io.throughline.mapstore.internal.JvmFlags;
+import io.throughline.member.MemberCommand;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs the manual's commands in one folder.
+ *
+ * @param path the folders of programs that are not in {@code /usr/bin}, separated by colons
+ */
+record Shell(Path folder, String path) {
+
+    /** A standby's postgresql.conf is a copy of the primary's, so the port is given at each start. */
+    private static final String FUNCTIONS = """
+            set -euo pipefail
+            postgres_service() { pg_ctl "$1" -l "$WORK/postgres-$PGPORT.log" -o "-p $PGPORT" > /dev/null; }
+            grid() { "$JAVA" $JAVA_FLAGS %s "$@"; }
+            grid-member() { "$JAVA" $JAVA_FLAGS %s "$@"; }
+            member_service() {
+              if [ "$1" = start ]; then
+                "$JAVA" $JAVA_FLAGS %2$s --config "$GRID" --name "member-$MEMBER_PORT" --address 127.0.0.1 \\
+                    --port "$MEMBER_PORT" --health-port "$HEALTH_PORT" >> "member-$MEMBER_PORT.log" 2>&1 &
+                echo $! > "member-$MEMBER_PORT.pid"
+              else
+                kill "$(cat "member-$MEMBER_PORT.pid")"
+                while grep -qs member "/proc/$(cat "member-$MEMBER_PORT.pid")/cmdline"; do sleep 0.1; done
+              fi
+            }
+            """.formatted(GridMain.class.getName(), MemberCommand.class.getName());
+
+    static Path debianPrograms() {
+        Path programs = HandMadeServer.installedPrograms();
+        assumeTrue(
+                Files.isDirectory(programs) && Files.isExecutable(Path.of("/usr/bin/pgbackrest")),
+                "Debian's PostgreSQL or pgBackRest is not installed (apt-get install postgresql pgbackrest)");
+        return programs;
+    }
+
+    /** Runs a script as PostgreSQL's system user, and returns what it has printed. */
+    String asServer(String script, Map<String, String> names) throws IOException {
+        return run(serverCommand(script), names, script);
+    }
+
+    /** Starts a program as PostgreSQL's system user, with its output in the file {@code NAME.log}. */
+    Process start(String name, String program, Map<String, String> names) throws IOException {
+        return builder(serverCommand("exec " + program), names, folder.resolve(name + ".log"))
+                .start();
+    }
+
+    private static List<String> serverCommand(String script) {
+        return Account.current().command(List.of("bash", "-c", FUNCTIONS + script));
+    }
+
+    String withJava(String script, Map<String, String> more) throws IOException {
+        Map<String, String> names = new HashMap<>(more);
+        names.put("JAVA", System.getProperty("java.home") + "/bin/java");
+        names.put("CLASSPATH", classPath());
+        names.put("JAVA_FLAGS", String.join(" ", JvmFlags.member()) + " -Xmx512m -XX:TieredStopAtLevel=1");
+        names.put("GRID", folder + "/grid");
+        return run(List.of("bash", "-c", FUNCTIONS + script), names, script);
+    }
+
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(":"))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(joining(":"));
+    }
+
+    private String run(List<String> command, Map<String, String> names, String script) throws IOException {
+        Path output = Files.createTempFile(folder, "output-", ".txt");
+        long begin = System.nanoTime();
+        Process shell = builder(command, names, output).start();
+        shell.getOutputStream().close();
+        shell.onExit().completeOnTimeout(shell, 3, TimeUnit.MINUTES).join();
+        String printed = Files.readString(output);
+        System.out.printf("%s%n(%d ms)%n%s%n", script.strip(), (System.nanoTime() - begin) / 1_000_000, printed);
+        if (shell.isAlive() || shell.exitValue() != 0) {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+            throw new AssertionError("this failed or did not end:\n" + script + "\n" + printed + logs());
+        }
+        return printed;
+    }
+
+    String logs() throws IOException {
+        StringBuilder ends = new StringBuilder();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path log :
+                    files.filter(file -> file.toString().endsWith(".log")).toList()) {
+                List<String> lines = Files.readAllLines(log);
+                ends.append("\n--- ").append(log).append('\n');
+                ends.append(String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size())));
+            }
+        }
+        return ends.toString();
+    }
+
+    private ProcessBuilder builder(List<String> command, Map<String, String> names, Path output) {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.appendTo(output.toFile()));
+        builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
+        builder.environment().putAll(names);
+        builder.environment().put("WORK", folder.toString());
+        builder.environment().put("HOME", folder.toString());
+        builder.environment().put("PATH", path + ":/usr/bin:/bin");
+        return builder;
+    }
+
+    /** Members and servers are no children of this JVM, so they are known by the folder in their command lines. */
+    static void killAllIn(Path folder) {
+        ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains(folder + "/"))
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .toList()
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+}
