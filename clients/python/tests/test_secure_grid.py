@@ -215,6 +215,7 @@ class StockProgram:
 
     def __init__(self, secure: SecureGrid, language: str, *command: str):
         self._secure = secure
+        self.language = language
         self._command = command
         section = PAGE.read_text(encoding="utf-8").partition("## A secure grid")[2]
         self._text = re.findall(f"```{language}\n(.*?)```", section, re.DOTALL)[0].replace("127.0.0.1:5701", secure.grid.members[0])
@@ -264,6 +265,34 @@ def test_a_stock_client_logs_in_with_tls(program: StockProgram) -> None:
 
 def test_a_stock_client_is_told_which_grant_it_lacks(program: StockProgram) -> None:
     assert re.search(re.escape(DENIED) + " user 'shop' .* map 'forbidden'.*GRANT SELECT", program.output({'"kv"': '"forbidden"'}))
+
+
+LISTING = {
+    "python": 'print("listed", *(found.name for found in client.get_distributed_objects()))',
+    "js": 'console.log("listed", ...(await client.getDistributedObjects()).map((found) => found.getName()));',
+}
+
+
+def test_a_stock_client_lists_the_objects_that_it_can_open(secure: SecureGrid, program: StockProgram) -> None:
+    def listed(user: str) -> set[str]:
+        output = program.output({'"shop"': f'"{user}"', r'.*kv.get\("greeting"\).*': LISTING[program.language]})
+        assert "\nlisted " in "\n" + output, output
+        return set(re.findall("(?m)^listed (.*)", output)[0].split())
+
+    admin = secure.add_user(f"admin_{program.language}", "ALL")
+    secure.sql(f"GRANT throughline_admins TO {admin}")
+    with secure.connect(admin) as grid:
+        grid.hazelcast.get_reliable_topic("news")
+        grid.hazelcast.get_executor("throughline-inventory")
+        grid.hazelcast.get_topic("alarms")
+
+        of_admin, of_shop = listed(admin), listed("shop")
+
+    assert {"kv", "forbidden", "news"} <= of_admin
+    assert ("alarms" in of_admin) == (program.language == "python")
+    assert "kv" in of_shop
+    assert not {"forbidden", "news", "alarms"} & of_shop
+    assert not [name for name in of_admin | of_shop if name.startswith("throughline-")]
 
 
 def test_a_stock_client_with_a_wrong_password_says_so(program: StockProgram) -> None:
