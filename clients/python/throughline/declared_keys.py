@@ -5,7 +5,7 @@ from typing import Any
 PLAIN_MAX_VALUE_BYTES = 16777216
 
 # Only a map with the key "table" may have these.
-WITH_TABLE = ["key-column", "shard", "read-only", "allow-inserts", "type-name", "columns"]
+WITH_TABLE = ["key-column", "shard", "read-only", "allow-inserts", "same-for-all-users", "type-name", "columns"]
 
 # In a path, * stands for a name that the operator chooses. Times are in seconds.
 KEYS: dict[str, dict[str, Any]] = {
@@ -77,6 +77,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "maps.*.shard": {"form": "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"},
     "maps.*.read-only": {"default": False},
     "maps.*.allow-inserts": {"default": False},
+    "maps.*.same-for-all-users": {"default": False},
     "maps.*.type-name": {"form": "[^\\x00-\\x1f]{1,255}"},
     "maps.*.columns": {"form": "[^\\x00-\\x1f]{1,63}"},
     "maps.*.columns.*.field": {"form": "[^\\x00-\\x1f]{1,63}"},

@@ -104,7 +104,7 @@ public final class GridUsers {
         });
     }
 
-    /** Takes rights away, together with those that rest on them. */
+    /** Takes rights away, together with those that rest on them and those that came only with them. */
     public UserChanges revoke(String name, List<UserRight> rights) {
         return change(transaction -> transaction.revoke(name, rights));
     }

@@ -2,6 +2,7 @@ package io.throughline.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,26 +11,41 @@ import com.hazelcast.core.HazelcastJsonValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.Inspection;
+import io.throughline.admin.users.UserChanges;
+import io.throughline.admin.users.UserOutcome;
+import io.throughline.admin.users.UserRight;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.Sending;
+import io.throughline.client.direct.Turns;
 import io.throughline.localpostgres.UnusualSettings;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
+import io.throughline.mapstore.grants.CallerDependence;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.migration.SchemaMigration;
+import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.schema.UserTables;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -80,6 +96,17 @@ class UsersCommandTest {
         return grid.ask("SELECT to_regrole('" + role + "') IS NOT NULL");
     }
 
+    private static final class AtOnce implements Turns {
+        @Override
+        public boolean offer(Runnable turn) {
+            new Thread(turn).start();
+            return true;
+        }
+
+        @Override
+        public void withdraw(Runnable turn) {}
+    }
+
     private static void write(DirectOperation operation) {
         assertThat(operation.run(null, new Sending(Duration.ofMinutes(1))).applied())
                 .isTrue();
@@ -92,7 +119,9 @@ class UsersCommandTest {
                 .contains(
                         "CREATE ROLE throughline_users",
                         "GRANT SELECT, INSERT, UPDATE, DELETE ON \"kv\".\"entries\" TO \"early\"");
-        assertThat(problems()).hasSize(2).allMatch(text -> text.contains("lacks the groups"));
+        assertThat(problems())
+                .filteredOn(text -> text.contains("lacks the groups"))
+                .hasSize(2);
 
         Path script = Files.writeString(
                 grid.folder.resolve("users.sql"),
@@ -103,7 +132,10 @@ class UsersCommandTest {
 
         assertThat(grid.users("setup").expect(0).out()).contains("nothing to change");
         assertThat(grid.users("list").out().lines()).containsExactly("throughline_admin", "  admin, with every right");
-        assertThat(problems()).isEmpty();
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .contains("sales.mine has security_invoker", "same-for-all-users");
     }
 
     @Test
@@ -113,7 +145,7 @@ class UsersCommandTest {
         try {
             grid.add("unusual --read kv --write orders").expect(0);
             assertThat(grid.users("list").expect(0).out()).contains("unusual");
-            assertThat(problems()).isEmpty();
+            assertThat(problems()).allMatch(text -> text.contains("sales.mine has security_invoker"));
             grid.users("remove unusual").expect(0);
             assertThat(exists("unusual")).containsOnly("f");
         } finally {
@@ -134,7 +166,7 @@ class UsersCommandTest {
                 .containsExactly("read", "write", "delete", "clear", "process");
         assertThat(ada.at("/differences")).isEmpty();
 
-        assertThat(grid.users("revoke ada --write kv --read jobs-* --monitor --process kv")
+        assertThat(grid.users("revoke ada --write kv --clear kv --read jobs-* --monitor --process kv")
                         .expect(0)
                         .out()
                         .lines())
@@ -179,6 +211,12 @@ class UsersCommandTest {
                 grid.config("app", ""),
                 shard -> new Administrator(new Credentials("dba", new Secret(grid.password)), null));
         assertThatThrownBy(() -> users.setUp(null)).hasMessageContaining("needs that name for a group");
+        runPrinted(
+                grid.older,
+                String.valueOf(catchThrowable(() -> users.setUp(null)).getMessage()));
+        assertThat(grid.older.one("shop", "SELECT shobj_description('app_admins'::regrole, 'pg_authid')"))
+                .isEqualTo("Made by Throughline for the grid of app");
+        grid.everywhere("DROP ROLE app_admins");
     }
 
     @Test
@@ -223,6 +261,192 @@ class UsersCommandTest {
         assertThat(grid.users("remove dee").expect(0).err()).contains("stays on older", "stays on newer");
         assertThat(grid.ask("SELECT has_table_privilege('dee', 'kv.entries', 'SELECT')"))
                 .containsOnly("f");
+    }
+
+    /** Returns everything that is granted to a role itself, on both shards. */
+    private static List<String> grantsOf(String role) {
+        return grid.ask("""
+                SELECT coalesce(string_agg(line, ', ' ORDER BY line), '') FROM (
+                    SELECT privilege_type || ' on ' || name FROM (
+                        SELECT oid::regclass::text, relacl FROM pg_class
+                        UNION ALL SELECT attrelid::regclass || '.' || attname, attacl FROM pg_attribute WHERE attacl IS NOT NULL
+                        UNION ALL SELECT nspname, nspacl FROM pg_namespace) AS lists (name, acl), aclexplode(acl)
+                    WHERE grantee = to_regrole('%1$s')
+                    UNION ALL SELECT roleid::regrole::text FROM pg_auth_members WHERE member = to_regrole('%1$s')) AS lines (line)
+                """.formatted(role));
+    }
+
+    /** Runs the indented lines of a message, as a superuser. */
+    private static void runPrinted(HandMadeServer server, String message) {
+        String[] statements = message.lines()
+                .filter(line -> line.startsWith("    "))
+                .distinct()
+                .toArray(String[]::new);
+        assertThat(statements).as(message).isNotEmpty();
+        server.execute("shop", statements);
+    }
+
+    @Test
+    void adding_a_right_and_revoking_it_leaves_what_was_there_before() throws IOException {
+        GridConfig config = grid.config("throughline", "");
+        GridUsers users = new GridUsers(
+                config, shard -> new Administrator(new Credentials("dba", new Secret(grid.password)), null));
+        List<UserRight> rights = new ArrayList<>(List.of(UserRight.of(Right.MONITOR)));
+        for (String map : List.of("kv", "staff", "old_orders", "old_wages")) {
+            Stream.of(Right.READ, Right.WRITE, Right.CLEAR, Right.PROCESS)
+                    .forEach(right -> rights.add(UserRight.on(right, map)));
+        }
+        grid.add("lea").expect(0);
+        List<String> atFirst = grantsOf("lea");
+        Random random = new Random(69);
+        List<String> history = new ArrayList<>();
+        for (int round = 0; round < 12; round++) {
+            List<UserRight> lacking = new ArrayList<>(rights);
+            lacking.add(UserRight.of(Right.ADMINISTER));
+            GridUsers.list(config).stream()
+                    .filter(user -> user.name().equals("lea"))
+                    .forEach(user -> lacking.removeAll(user.rights()));
+            List<UserRight> lent = List.of(lacking.get(random.nextInt(lacking.size())));
+            List<String> before = grantsOf("lea");
+            users.add("lea", null, lent);
+            assertThat(grantsOf("lea")).isNotEqualTo(before);
+            UserChanges taken = users.revoke("lea", lent);
+            assertThat(grantsOf("lea")).as("%s after %s", lent, history).isEqualTo(before);
+            assertThat(UserOutcome.of(config, taken).faults()).isEmpty();
+
+            List<UserRight> lasting = List.of(rights.get(random.nextInt(rights.size())));
+            users.add("lea", null, lasting);
+            history.add(lasting.toString());
+        }
+        assertThat(UserOutcome.of(config, users.revoke("lea", rights)).faults()).isEmpty();
+        assertThat(grantsOf("lea")).isEqualTo(atFirst);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            revoke max --write kv | GRANT DELETE ON kv.entries TO PUBLIC; GRANT UPDATE (value) ON kv.entries TO throughline_users
+            revoke max --read kv  | GRANT SELECT ON kv.entries TO team; GRANT team, pg_write_all_data, throughline_admins TO max
+            revoke max --clear kv | GRANT TRUNCATE ON kv.entries TO team WITH GRANT OPTION; GRANT USAGE ON SCHEMA kv TO team; SET ROLE team; GRANT TRUNCATE ON kv.entries TO max
+            revoke max --monitor  | GRANT throughline_monitors TO team WITH ADMIN OPTION; GRANT team TO max; GRANT throughline_monitors TO max GRANTED BY team
+            remove max            | GRANT throughline_users TO team; GRANT team TO max
+            add max --read kv     | ALTER ROLE max VALID UNTIL '2001-01-01'
+            """)
+    void what_is_not_as_asked_is_named_with_the_sql_that_mends_it(String command, String sideDoor) {
+        grid.add("max --write kv").expect(0);
+        try {
+            grid.everywhere("CREATE ROLE team; " + sideDoor);
+            String[] byShard = grid.users(command).expect(1).err().split("(?m)^(?=newer: )", 2);
+            runPrinted(grid.older, byShard[0]);
+            runPrinted(grid.newer, byShard[1]);
+            grid.users(command).expect(0);
+        } finally {
+            grid.everywhere("DROP OWNED BY team; DROP ROLE team");
+            grid.users("remove max");
+        }
+    }
+
+    @Test
+    void the_sql_of_a_dry_run_does_in_psql_what_the_command_would() throws IOException {
+        for (String command : List.of(
+                "add ned --read staff --process kv --password-file " + grid.older.passwordFile(),
+                "add ned --write staff",
+                "revoke ned --write staff --process kv",
+                "remove ned")) {
+            String printed = grid.users(command + " --dry-run").expect(0).out();
+            Path script = Files.writeString(grid.folder.resolve("printed.sql"), printed.split("-- (On )?newer")[0]);
+            grid.program(
+                    "psql", "-X", "-v", "ON_ERROR_STOP=1", "-v", "password=" + grid.password, "-f", script.toString());
+            if (command.startsWith("remove")) {
+                assertThat(exists("ned")).containsOnly("f");
+            } else {
+                assertThat(grid.users(command.replaceFirst(" --password-file.*", "") + " --dry-run")
+                                .out())
+                        .contains("-- older needs no change.");
+            }
+        }
+    }
+
+    @Test
+    void a_reader_gets_no_omitted_column_and_a_writer_is_told_of_it() throws Exception {
+        assertThat(grid.add("oda --read staff").expect(0).out()).contains("staff: read");
+        assertThat(grid.users("add oda --write staff").expect(0).err()).contains("omits: hash");
+        grid.users("revoke oda --write staff").expect(0);
+
+        assertThatThrownBy(() -> grid.as("oda", grid.older, "SELECT hash FROM people.staff"))
+                .hasMessageContaining("permission denied");
+        assertThat(grid.as("oda", grid.older, "SELECT name, ctid, xmin FROM people.staff"))
+                .containsExactly("Ada");
+        try (DirectGrid own = DirectGrid.open(grid.config("oda", ""), new SimpleMeterRegistry())) {
+            var read = own.map("staff", Long.class).read(1L).start(new Sending(Duration.ofMinutes(1)), new AtOnce());
+            assertThat(String.valueOf(Objects.requireNonNull(read).join().value()))
+                    .contains("Ada");
+        }
+        grid.users("remove oda").expect(0);
+        assertThat(exists("oda")).containsOnly("f");
+    }
+
+    @Test
+    void only_a_view_that_is_the_same_for_all_callers_is_open_to_users() throws Exception {
+        grid.everywhere("""
+                CREATE SCHEMA seen; SET search_path = seen; CREATE ROLE viewer; GRANT ALL ON SCHEMA seen TO viewer;
+                CREATE TYPE mood AS ENUM ('glad'); CREATE TABLE plain (id bigint, item text, at timestamptz, tags text[], doc jsonb, mood mood);
+                CREATE TABLE own (id bigint); ALTER TABLE own ENABLE ROW LEVEL SECURITY;
+                CREATE VIEW invoker WITH (security_invoker = on) AS TABLE plain; CREATE VIEW above AS TABLE invoker;
+                CREATE VIEW policed AS TABLE own; ALTER VIEW policed OWNER TO viewer;
+                CREATE MATERIALIZED VIEW stored AS SELECT id, current_user::text AS item FROM invoker;
+                CREATE FUNCTION liar(bigint, bigint) RETURNS boolean IMMUTABLE LANGUAGE sql AS $$ SELECT current_user = 'x' $$;
+                CREATE OPERATOR === (FUNCTION = liar, LEFTARG = bigint, RIGHTARG = bigint);
+                CREATE FUNCTION step(text, bigint) RETURNS text LANGUAGE sql AS 'SELECT current_user::text';
+                CREATE AGGREGATE who(bigint) (SFUNC = step, STYPE = text);
+                CREATE FOREIGN DATA WRAPPER none_at_all; CREATE SERVER far FOREIGN DATA WRAPPER none_at_all;
+                CREATE TABLE parts (id bigint) PARTITION BY LIST (id); CREATE FOREIGN TABLE part PARTITION OF parts DEFAULT SERVER far""");
+        String verdicts = """
+                SELECT * FROM plain WHERE id IN (1, 2) AND NOT item LIKE 'a%' AND at > now() - interval '1 day' AND at::date <= current_date ->
+                SELECT id, CASE id WHEN 1 THEN coalesce(item, '') END AS a, greatest(id, 1), tags[1], doc['a'], mood::text, item || id AS b FROM plain ->
+                SELECT id, count(*), jsonb_agg(jsonb_build_object('a', to_char(at, 'YYYY'))), rank() OVER (ORDER BY id) FROM plain GROUP BY id ->
+                WITH RECURSIVE n (id) AS (VALUES (1) UNION SELECT id + 1 FROM n WHERE id < 3) SELECT id FROM n LEFT JOIN stored USING (id) ->
+                SELECT id, tag COLLATE "C", ARRAY[id], ROW(id, 1)::text FROM plain, unnest(tags) AS tag WHERE (id, id) > (1, 2) AND EXISTS (TABLE own) ->
+                TABLE above -> seen.invoker has security_invoker
+                SELECT id FROM plain WHERE id IN (SELECT id FROM policed) -> seen.own has row-level security
+                TABLE parts -> seen.part is a foreign table
+                SELECT id FROM plain WHERE item = current_user -> uses current_user
+                SELECT id, session_user::text FROM plain -> uses current_user
+                SELECT id, "current_user"()::text FROM plain -> calls pg_catalog."current_user"
+                SELECT id FROM plain WHERE item = current_setting('app.tenant') -> calls pg_catalog.current_setting
+                SELECT id FROM plain WHERE has_table_privilege('plain', 'SELECT') -> calls pg_catalog.has_table_privilege
+                SELECT id, query_to_xml('TABLE plain', true, true, '')::text FROM plain -> calls pg_catalog.query_to_xml
+                SELECT pid AS id, query FROM pg_stat_activity -> pg_stat_get_activity
+                SELECT id FROM plain WHERE liar(id, id) -> calls seen.liar
+                SELECT id FROM plain WHERE id === ANY ('{1}') -> calls seen.liar
+                SELECT id, who(id) OVER () FROM plain -> calls seen.who
+                SELECT id FROM plain TABLESAMPLE SYSTEM (1) -> of the kind TABLESAMPLECLAUSE
+                """;
+        for (HandMadeServer server : grid.both) {
+            GridConfig config = grid.config(
+                    "throughline", "  probe: {table: seen.probe, shard: older, key-column: id, value-format: json}\n");
+            List<GridMapConfig> probe = List.of(config.declarationOf("probe").orElseThrow());
+            try (Connection superuser = DriverManager.getConnection(
+                    "jdbc:postgresql://" + server.address() + "/shop?currentSchema=seen",
+                    "postgres",
+                    server.password())) {
+                for (String line : verdicts.lines().toList()) {
+                    String[] parts = line.split(" -> ?", 2);
+                    Queries.execute(superuser, "DROP VIEW IF EXISTS probe; CREATE VIEW probe AS " + parts[0]);
+                    Map<String, String> refusals = CallerDependence.find(
+                            superuser,
+                            List.copyOf(UserTables.on(superuser, config, probe)
+                                    .maps()
+                                    .values()));
+                    if (parts[1].isEmpty()) {
+                        assertThat(refusals).as(line).isEmpty();
+                    } else {
+                        assertThat(refusals.get("probe")).as(line).contains(parts[1]);
+                    }
+                }
+            } finally {
+                server.execute("shop", "DROP SCHEMA seen CASCADE; DROP FOREIGN DATA WRAPPER none_at_all CASCADE");
+            }
+        }
     }
 
     @Test
@@ -363,7 +587,7 @@ class UsersCommandTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void removing_the_grid_drops_only_the_roles_that_serve_nothing_else() throws Exception {
-        grid.add("jo --write kv --write orders --write old_orders").expect(0);
+        grid.add("jo --write kv --write orders --write old_orders --read staff").expect(0);
         grid.add("kim --read kv").expect(0);
         grid.everywhere("GRANT SELECT ON sales.low TO kim");
         for (HandMadeServer server : grid.both) {

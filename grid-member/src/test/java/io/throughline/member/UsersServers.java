@@ -61,6 +61,8 @@ final class UsersServers implements AutoCloseable {
                 CREATE TABLE sales.orders (id bigint PRIMARY KEY, number serial, item text);
                 CREATE TABLE sales.wages (id bigint PRIMARY KEY, item text) PARTITION BY RANGE (id);
                 CREATE TABLE sales.low PARTITION OF sales.wages FOR VALUES FROM (0) TO (100);
+                CREATE SCHEMA people; CREATE TABLE people.staff (id bigint PRIMARY KEY, number serial, name text, hash text);
+                INSERT INTO people.staff VALUES (1, 1, 'Ada', 'secret');
                 CREATE VIEW sales.mine WITH (security_invoker) AS SELECT * FROM sales.orders""");
         Files.writeString(folder.resolve("throughline.yaml"), yaml("throughline"));
         GridConfig config = config("throughline", "");
@@ -83,6 +85,7 @@ final class UsersServers implements AutoCloseable {
                   wages: {table: sales.wages, shard: newer, value-format: json, outside-writes: seen-at-once}
                   old_orders: {table: sales.orders, shard: older, value-format: json}
                   old_wages: {table: sales.wages, shard: older, value-format: json}
+                  staff: {table: people.staff, shard: older, value-format: json, columns: {hash: {omit: true}}}
                   mine: {table: sales.mine, shard: newer, key-column: id, value-format: json}
                 """.formatted(user, older.address(), newer.address());
     }

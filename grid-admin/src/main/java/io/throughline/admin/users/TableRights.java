@@ -2,14 +2,18 @@ package io.throughline.admin.users;
 
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UserTableConfig;
+import io.throughline.mapstore.grants.MapColumns;
 import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.TableName;
 import io.throughline.mapstore.schema.UserTableCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Plans the grants on one map's table. It looks at the grants to the role itself, because those of other roles may go away.
@@ -20,9 +24,24 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
 
     static final List<String> ALL = List.of("SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE");
 
-    private static final String HELD = """
-            SELECT privilege_type FROM pg_class, aclexplode(coalesce(relacl, acldefault('r', relowner)))
-            WHERE oid = ?::oid AND grantee = to_regrole(?)""";
+    /** The grants on the table, which have no column's name, and those on its columns. */
+    private static final String ENTRIES = """
+            WITH entries AS (
+                SELECT attname, privilege_type, grantor, relowner FROM pg_class, LATERAL (
+                    SELECT NULL::name, coalesce(relacl, acldefault('r', relowner))
+                    UNION ALL SELECT attname, attacl FROM pg_attribute WHERE attrelid = pg_class.oid AND NOT attisdropped
+                ) AS lists (attname, acl), aclexplode(acl)
+                WHERE pg_class.oid = ?::oid AND grantee = to_regrole(?))
+            """;
+
+    private static final String ON_TABLE = ENTRIES + "SELECT privilege_type FROM entries WHERE attname IS NULL";
+    private static final String ANYWHERE = ENTRIES + "SELECT privilege_type FROM entries";
+
+    private static final String READ_COLUMNS =
+            ENTRIES + "SELECT attname FROM entries WHERE attname IS NOT NULL AND privilege_type = 'SELECT'";
+
+    private static final String OTHER_GRANTORS = ENTRIES
+            + "SELECT grantor FROM entries WHERE grantor <> relowner AND pg_get_userbyid(grantor) <> current_user";
 
     /** The table's schema, and the sequences that an insert uses. */
     private static final String SURROUNDINGS = """
@@ -44,7 +63,22 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
     private static final String ONLY_OPENED = SURROUNDINGS + """
             SELECT id FROM given, objects WHERE NOT EXISTS (SELECT FROM aclexplode(acl) WHERE grantee = role AND privilege_type <> 'USAGE')""";
 
-    /** Returns nothing if the shard lacks the table. */
+    /** The parameters are the tables on which the role is about to lose all privileges, and those on which it loses INSERT. */
+    private static final String UNNEEDED = OPENED + """
+             AND NOT EXISTS (
+                SELECT FROM pg_shdepend JOIN pg_class ON classid = 'pg_class'::regclass AND pg_class.oid = objid
+                WHERE refobjid = role AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())
+                  AND relnamespace = id AND relkind <> 'S' AND objid <> ALL (string_to_array(?, ',')::oid[]))
+            AND NOT EXISTS (
+                SELECT FROM %s JOIN pg_class AS filled ON filled.oid = adrelid, aclexplode(filled.relacl) AS granted
+                WHERE sequence.oid = id AND granted.grantee = role AND granted.privilege_type = 'INSERT'
+                  AND adrelid <> ALL (string_to_array(?, ',')::oid[]))""".formatted(UserTableCatalog.SEQUENCES);
+
+    /**
+     * Returns nothing if the shard lacks the table.
+     *
+     * @param map with its shape, unless it is out of service
+     */
     static Optional<TableRights> find(Connection connection, GridMapConfig map, String role) throws SQLException {
         return tableOf(connection, map).map(table -> new TableRights(connection, map, table, role));
     }
@@ -61,49 +95,90 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
         return table.isView() || (map.userTable() != null && map.userTable().readOnly());
     }
 
-    List<String> held() throws SQLException {
-        return ask(HELD);
+    /** Returns those of {@link #ALL} and {@link GrantReasons#COLUMNS} that the role has. */
+    Set<String> held() throws SQLException {
+        Set<String> held = new HashSet<>(ask(ON_TABLE));
+        held.retainAll(ALL);
+        List<String> shown = MapColumns.shown(map);
+        if (!shown.isEmpty() && ask(READ_COLUMNS).containsAll(shown)) {
+            held.add(GrantReasons.COLUMNS);
+        }
+        return held;
     }
 
-    List<String> grant(List<String> privileges) throws SQLException {
+    boolean hasGrants() throws SQLException {
+        return !ask(ANYWHERE).isEmpty();
+    }
+
+    /**
+     * Returns the statements that leave the role with these privileges. A REVOKE on a table also takes that privilege on each column.
+     *
+     * @param unwanted the privileges that must not stay on single columns either
+     */
+    List<String> changeTo(Set<String> wanted, Collection<String> unwanted) throws SQLException {
+        Set<String> held = held();
+        List<String> anywhere = ask(ANYWHERE);
+        boolean onColumns = wanted.contains(GrantReasons.COLUMNS)
+                && !wanted.contains("SELECT")
+                && !MapColumns.shown(map).isEmpty();
+        List<String> surplus = ALL.stream()
+                .filter(privilege -> !wanted.contains(privilege))
+                .filter(privilege ->
+                        held.contains(privilege) || (unwanted.contains(privilege) && anywhere.contains(privilege)))
+                .toList();
+        List<String> lacking = new ArrayList<>(ALL.stream()
+                .filter(privilege -> wanted.contains(privilege) && !held.contains(privilege))
+                .toList());
+        if (onColumns && (surplus.contains("SELECT") || !held.contains(GrantReasons.COLUMNS))) {
+            lacking.add(MapColumns.select(map));
+        }
         List<String> statements = new ArrayList<>();
-        List<String> lacking = new ArrayList<>(privileges);
-        lacking.removeAll(held());
+        if (!surplus.isEmpty()) {
+            statements.add("REVOKE " + String.join(", ", surplus) + " ON " + table.name() + " FROM " + role);
+        }
         if (!lacking.isEmpty()) {
             statements.add("GRANT " + String.join(", ", lacking) + " ON " + table.name() + " TO " + role);
-        }
-        if (map.hasUserTable()) {
-            ask(CLOSED).stream()
-                    .filter(object -> object.startsWith("SCHEMA") || privileges.contains("INSERT"))
-                    .forEach(object -> statements.add("GRANT USAGE ON " + object + " TO " + role));
         }
         return statements;
     }
 
-    List<String> revoke(List<String> privileges) throws SQLException {
-        List<String> present = privileges.stream().filter(held()::contains).toList();
-        return present.isEmpty()
-                ? List.of()
-                : List.of("REVOKE " + String.join(", ", present) + " ON " + table.name() + " FROM " + role);
+    /** Returns the schema and the sequences that the role needs and may not use, as they stand in a GRANT. */
+    List<String> closedSurroundings(boolean inserts) throws SQLException {
+        return ask(CLOSED).stream()
+                .filter(object -> map.hasUserTable() && (inserts || object.startsWith("SCHEMA")))
+                .toList();
     }
 
-    /** Other tables may need the same schema or sequence, so these grants go only together with the role. */
+    /**
+     * Returns the schema and the sequences that the role may use, and needs for no table.
+     *
+     * @param unread the ids of the tables on which it is about to have no privilege
+     * @param unwritten the ids of those on which it is about to have no INSERT
+     */
+    List<String> unneededSurroundings(List<String> unread, List<String> unwritten) throws SQLException {
+        return Queries.column(connection, UNNEEDED, id(), role, String.join(",", unread), String.join(",", unwritten));
+    }
+
+    String id() {
+        return Long.toString(table.oid());
+    }
+
     List<String> revokeSurroundings() throws SQLException {
         return ask(OPENED).stream()
                 .map(object -> "REVOKE USAGE ON " + object + " FROM " + role)
                 .toList();
     }
 
-    /** Returns the ids of the objects on which the role has nothing but what {@link #grant} gives. */
+    /** Returns the ids of the objects on which the role has nothing but what {@code users add} gives. */
     List<String> revocableObjects() throws SQLException {
         List<String> ids = new ArrayList<>(ask(ONLY_OPENED));
-        if (ALL.containsAll(held())) {
-            ids.add(Long.toString(table.oid()));
+        if (ALL.containsAll(ask(ANYWHERE)) && ask(OTHER_GRANTORS).isEmpty()) {
+            ids.add(id());
         }
         return ids;
     }
 
     private List<String> ask(String query) throws SQLException {
-        return Queries.column(connection, query, Long.toString(table.oid()), role);
+        return Queries.column(connection, query, id(), role);
     }
 }

@@ -7,21 +7,27 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserGroup;
+import io.throughline.mapstore.config.UserTableConfig;
+import io.throughline.mapstore.grants.GrantsQuery;
+import io.throughline.mapstore.grants.MapColumns;
 import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.schema.UserTables;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the statements that one shard still needs for a change of one user. It reads only the catalog. Once the statements have run, the
- * same change needs none, and that is how their outcome is verified. For one use.
+ * same change needs none. For one use.
  */
 final class UserPlan {
 
@@ -34,11 +40,16 @@ final class UserPlan {
     private static final String HAS_OTHER_USES = """
             WITH given (role, objects, member_role, groups) AS (VALUES (to_regrole(?)::oid, string_to_array(?, ',')::oid[], ?, ?))
             SELECT EXISTS (SELECT FROM pg_shdepend WHERE refclassid = 'pg_authid'::regclass AND refobjid = role
-                    AND NOT (deptype = 'a' AND objsubid = 0 AND objid = ANY (objects)
+                    AND NOT (deptype = 'a' AND objid = ANY (objects)
                         AND dbid = (SELECT oid FROM pg_database WHERE datname = current_database())))
                 OR EXISTS (SELECT FROM pg_auth_members WHERE roleid = role AND NOT admin_option
                     OR member = role AND pg_get_userbyid(roleid) NOT IN (SELECT member_role || unnest(string_to_array(groups, ','))))
             FROM given""";
+
+    /** The words of {@link RoleComment} for a schema or sequence that was opened, and for a map for which the role may run processors. */
+    private static final String USAGE = "USAGE";
+
+    private static final String PROCESSORS = "processors";
 
     private final Connection connection;
     private final String shard;
@@ -46,6 +57,8 @@ final class UserPlan {
     private final String name;
     private final String role;
     private final Consumer<String> notes;
+    private final String storedComment;
+    private final RoleComment comment;
     private final Set<String> statements = new LinkedHashSet<>();
 
     UserPlan(Connection connection, String shard, UserRoles roles, String name, Consumer<String> notes)
@@ -68,14 +81,17 @@ final class UserPlan {
         refuseIf(
                 roles.groups().contains(name) || name.equals(roles.member()) || name.equals(roles.owner(connection)),
                 role + " is one of the grid's own roles, and cannot be a user. Choose another name.");
+        this.storedComment =
+                Queries.one(connection, "SELECT coalesce(shobj_description(to_regrole(?), 'pg_authid'), '')", role);
+        this.comment = new RoleComment(isOurs() ? storedComment : "");
     }
 
     boolean exists() throws SQLException {
         return has("true");
     }
 
-    boolean isOurs() throws SQLException {
-        return has("shobj_description(oid, 'pg_authid') = " + ServerPreparation.literal(roles.mark()));
+    boolean isOurs() {
+        return storedComment.lines().limit(1).anyMatch(roles.mark()::equals);
     }
 
     private boolean has(String condition) throws SQLException {
@@ -90,23 +106,64 @@ final class UserPlan {
             create();
         }
         join(UserGroup.USERS);
+        // A role that may run processors for no recorded map has that from SQL or an earlier release, and for all maps.
+        boolean byMap = !isIn(UserGroup.PROCESSORS) || comment.hasAny(PROCESSORS);
         for (UserRight wanted : rights) {
             join(wanted.right().group());
-            TableRights table = tableOf(wanted);
-            if (table != null) {
-                refuseIf(
-                        table.isReadOnly() && wanted.right() != Right.READ,
-                        "Map '" + wanted.map() + "' is read-only or on a view, so it can only be given with --read.");
-                statements.addAll(table.grant(
-                        wanted.right() == Right.WRITE
-                                ? Right.PROCESS.privileges()
-                                : wanted.right().privileges()));
+            if (wanted.right() == Right.PROCESS) {
+                comment.set(PROCESSORS, Objects.requireNonNull(wanted.map()), byMap);
             }
+        }
+        for (Map.Entry<TableRights, List<UserRight>> table : byTable(rights).entrySet()) {
+            grant(table.getKey(), table.getValue());
         }
         if (isIn(UserGroup.PROCESSORS) || rights.stream().anyMatch(wanted -> wanted.right() == Right.PROCESS)) {
             notes.accept(role + " may run processors on every map that it may write to.");
         }
+        writeComment();
         return List.copyOf(statements);
+    }
+
+    private void grant(TableRights table, List<UserRight> rights) throws SQLException {
+        GridMapConfig map = table.map();
+        UserTableConfig own = map.userTable();
+        refuseIf(
+                own != null
+                        && !GrantsQuery.isLookedUp(map)
+                        && own.columns().values().stream().anyMatch(UserTableConfig.ColumnRule::omit),
+                "Map '" + map.name() + "' is out of service, so the columns to grant are unknown. Run doctor.");
+        GrantReasons reasons = new GrantReasons(map.declaredAs(), comment, table.held());
+        for (UserRight wanted : rights) {
+            refuseIf(
+                    table.isReadOnly() && wanted.right() != Right.READ,
+                    "Map '" + wanted.map() + "' is read-only or on a view, so it can only be given with --read.");
+            reasons.add(wanted, !MapColumns.omitted(map).isEmpty());
+        }
+        change(table, reasons, List.of());
+        for (String object : table.closedSurroundings(reasons.privileges().contains("INSERT"))) {
+            statements.add("GRANT USAGE ON " + object + " TO " + role);
+            comment.set(USAGE, object, true);
+        }
+    }
+
+    private void change(TableRights table, GrantReasons reasons, List<String> unwanted) throws SQLException {
+        statements.addAll(table.changeTo(reasons.privileges(), unwanted));
+        reasons.writeTo(comment);
+        List<String> omitted = MapColumns.omitted(table.map());
+        if (!omitted.isEmpty() && reasons.privileges().contains("SELECT")) {
+            notes.accept(role + " has its grants on all of " + table.table().name()
+                    + ", so in SQL it also reaches the columns that map '"
+                    + table.map().name() + "' omits: "
+                    + String.join(", ", omitted) + ". Only a user that is added with --read alone is kept from them.");
+        }
+    }
+
+    /** The comment of a role that Throughline did not make is not ours to change. */
+    private void writeComment() throws SQLException {
+        String text = comment.text(roles.mark());
+        if ((isOurs() || !exists()) && !text.equals(storedComment)) {
+            statements.add("COMMENT ON ROLE " + role + " IS " + ServerPreparation.literal(text));
+        }
     }
 
     private void checkExisting() throws SQLException {
@@ -119,17 +176,16 @@ final class UserPlan {
                         + " is a superuser, whose password must not pass through the grid. Add a user of another name with --admin.");
         refuseIf(
                 has("NOT rolinherit"),
-                role + " has NOINHERIT, so the grid's groups would give it nothing. Run ALTER ROLE " + role
-                        + " INHERIT, or choose another name.");
-        if (has("(NOT rolcanlogin OR rolvaliduntil <= now())")) {
-            notes.accept(role
-                    + " itself cannot log in, because it has NOLOGIN or has expired. Its members have its rights.");
+                role
+                        + " has NOINHERIT, so the grid's groups would give it nothing. Choose another name, or run:\n    ALTER ROLE "
+                        + role + " INHERIT;");
+        if (has("NOT rolcanlogin")) {
+            notes.accept(role + " itself cannot log in, because it has NOLOGIN. Its members have its rights.");
         }
     }
 
     private void create() throws SQLException {
         statements.add("CREATE ROLE " + role + " LOGIN");
-        statements.add("COMMENT ON ROLE " + role + " IS " + ServerPreparation.literal(roles.mark()));
         // See PreparationStep.FLUSHED_COMMITS.
         if (Queries.holds(
                 connection,
@@ -140,25 +196,73 @@ final class UserPlan {
     }
 
     List<String> revoke(List<UserRight> rights) throws SQLException {
+        Map<TableRights, List<UserRight>> tables = byTable(rights);
+        if (!exists()) {
+            return List.of();
+        }
         for (UserRight unwanted : rights) {
-            TableRights table = tableOf(unwanted);
-            List<String> privileges = switch (unwanted.right()) {
-                case READ -> TableRights.ALL;
-                case WRITE -> List.of("INSERT", "UPDATE", "DELETE", "TRUNCATE");
-                case DELETE -> List.of("DELETE", "TRUNCATE");
-                case CLEAR -> List.of("TRUNCATE");
-                case LOG_IN, PROCESS, MONITOR, ADMINISTER -> List.of();
-            };
-            if (privileges.isEmpty()) {
+            if (unwanted.map() == null) {
                 leave(unwanted.right().group());
-            } else if (table != null) {
-                refuseIf(
-                        owns(table),
-                        role + " owns " + table.table().name() + ". Give the table another owner, or remove the user.");
-                statements.addAll(table.revoke(privileges));
+            } else if (unwanted.right() == Right.PROCESS
+                    || (unwanted.right() != Right.CLEAR && comment.has(PROCESSORS, unwanted.map()))) {
+                comment.set(PROCESSORS, unwanted.map(), false);
+                if (!comment.hasAny(PROCESSORS)) {
+                    leave(UserGroup.PROCESSORS);
+                }
             }
         }
+        List<String> unread = new ArrayList<>();
+        List<String> unwritten = new ArrayList<>();
+        for (Map.Entry<TableRights, List<UserRight>> table : tables.entrySet()) {
+            Set<String> left = revoke(
+                    table.getKey(),
+                    table.getValue().stream().map(UserRight::right).toList());
+            if (left.isEmpty()) {
+                unread.add(table.getKey().id());
+            }
+            if (!left.contains("INSERT")) {
+                unwritten.add(table.getKey().id());
+            }
+        }
+        for (TableRights table : tables.keySet()) {
+            for (String object : table.unneededSurroundings(unread, unwritten)) {
+                if (comment.has(USAGE, object)) {
+                    statements.add("REVOKE USAGE ON " + object + " FROM " + role);
+                    comment.set(USAGE, object, false);
+                }
+            }
+        }
+        writeComment();
         return List.copyOf(statements);
+    }
+
+    /** Returns the privileges that stay. */
+    private Set<String> revoke(TableRights table, List<Right> rights) throws SQLException {
+        String map = table.map().declaredAs();
+        refuseIf(
+                owns(table) && rights.stream().anyMatch(right -> right != Right.PROCESS),
+                role + " owns " + table.table().name() + ". Give the table another owner, or remove the user.");
+        GrantReasons reasons = new GrantReasons(map, comment, table.held());
+        boolean hadGrants = !reasons.privileges().isEmpty();
+        rights.forEach(reasons::revoke);
+        boolean all = rights.contains(Right.READ);
+        change(
+                table,
+                reasons,
+                all ? TableRights.ALL : rights.contains(Right.WRITE) ? List.of("INSERT", "UPDATE") : List.of());
+        Set<String> left = reasons.privileges();
+        if (hadGrants && left.isEmpty() && !all) {
+            notes.accept(role + " could read " + map + " only as part of that right. 'users add' with --read " + map
+                    + " gives reading back.");
+        }
+        if (rights.contains(Right.WRITE) && left.contains("TRUNCATE")) {
+            notes.accept(role + " can still delete keys of " + map + ". 'users revoke' with --clear " + map
+                    + " takes that.");
+        }
+        if (rights.contains(Right.PROCESS) && left.contains("UPDATE")) {
+            notes.accept(role + " can still write to " + map + ". 'users revoke' with --write " + map + " takes that.");
+        }
+        return left;
     }
 
     List<String> remove() throws SQLException {
@@ -180,7 +284,7 @@ final class UserPlan {
             notes.accept("Throughline did not make the role " + role
                     + ", so it stays in PostgreSQL with its password and its grants.");
             for (TableRights table : tables) {
-                if (!table.held().isEmpty()) {
+                if (table.hasGrants()) {
                     notes.accept("It keeps its grants on " + table.table().name() + ". 'users revoke' with --read "
                             + table.map().declaredAs() + " takes them.");
                 }
@@ -193,7 +297,7 @@ final class UserPlan {
         List<String> objects = new ArrayList<>();
         for (TableRights table : tables) {
             if (!owns(table)) {
-                statements.addAll(table.revoke(TableRights.ALL));
+                statements.addAll(table.changeTo(Set.of(), TableRights.ALL));
             }
             objects.addAll(table.revocableObjects());
         }
@@ -201,6 +305,8 @@ final class UserPlan {
                 connection, HAS_OTHER_USES, role, String.join(",", objects), roles.member(), UserRoles.SUFFIXES)) {
             notes.accept("The role " + role + " stays on " + shard
                     + ", because it has other grants, memberships or objects there.");
+            comment.clear();
+            writeComment();
             return;
         }
         for (TableRights table : tables) {
@@ -230,17 +336,28 @@ final class UserPlan {
         }
     }
 
-    /** Returns null if the right concerns no table of this shard. */
-    private @Nullable TableRights tableOf(UserRight right) throws SQLException {
-        GridMapConfig map = right.map() == null ? null : declared(right.map());
-        if (map == null || !map.isOn(shard)) {
-            return null;
+    /** Leaves out the rights that concern no table of this shard. */
+    private Map<TableRights, List<UserRight>> byTable(List<UserRight> rights) throws SQLException {
+        Map<TableRights, List<UserRight>> tables = new LinkedHashMap<>();
+        for (UserRight right : rights) {
+            GridMapConfig map = right.map() == null ? null : declared(right.map());
+            if (map != null && map.isOn(shard)) {
+                tables.computeIfAbsent(tableOf(map), first -> new ArrayList<>()).add(right);
+            }
         }
-        return TableRights.find(connection, map, role)
-                .orElseThrow(() -> new StartRefusedException(shard + " has no table for map '" + right.map() + "'. "
-                        + (map.hasUserTable()
-                                ? "Create the table, or correct its name."
-                                : "Run './grid restart' or 'grid-member migrate' first.")));
+        return tables;
+    }
+
+    private TableRights tableOf(GridMapConfig map) throws SQLException {
+        GridMapConfig shaped = UserTables.on(connection, roles.config(), UserTables.of(shard, List.of(map)))
+                .maps()
+                .getOrDefault(map.name(), map);
+        return TableRights.find(connection, shaped, role)
+                .orElseThrow(
+                        () -> new StartRefusedException(shard + " has no table for map '" + map.declaredAs() + "'. "
+                                + (map.hasUserTable()
+                                        ? "Create the table, or correct its name."
+                                        : "Run './grid restart' or 'grid-member migrate' first.")));
     }
 
     private GridMapConfig declared(String map) {

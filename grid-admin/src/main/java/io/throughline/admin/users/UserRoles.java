@@ -60,7 +60,7 @@ public record UserRoles(GridConfig config) {
         return member() + "_admin";
     }
 
-    /** Returns the comment by which the roles that Throughline has made are known. Stored roles have it, so it must not change. */
+    /** Returns the comment's first line, by which the roles that Throughline has made are known. Stored roles have it, so it must not change. */
     String mark() {
         return "Made by Throughline for the grid of " + member();
     }

@@ -5,6 +5,7 @@ import io.throughline.admin.setup.ServerPreparation;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
+import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.TableShape;
@@ -28,10 +29,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of the users. No shard commits before every shard has run and verified its statements. If a commit fails even so, the same
+ * One change of the users. No shard commits before every shard has run its statements. If a commit fails even so, the same
  * change can run again, and does only what is missing. For one use.
  */
 public final class UserTransaction implements AutoCloseable {
@@ -53,6 +55,7 @@ public final class UserTransaction implements AutoCloseable {
     private final ShardSessions sessions = new ShardSessions();
     private final Map<String, List<String>> shown = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private @Nullable UserGoal goal;
     private String outcome = "Nothing was changed.";
 
     public UserTransaction(GridConfig config, boolean dryRun) {
@@ -127,6 +130,9 @@ public final class UserTransaction implements AutoCloseable {
 
     /** @param resetPassword whether a role that Throughline did not make gets the password too */
     public void add(String name, @Nullable Secret password, boolean resetPassword, List<UserRight> rights) {
+        List<UserRight> wanted = new ArrayList<>(rights);
+        wanted.add(UserRight.of(Right.LOG_IN));
+        goal = new UserGoal(name, password, wanted, List.of());
         onEach((shard, connection) -> {
             UserPlan before = plan(shard, connection, name);
             if (password == null && !before.exists() && !dryRun) {
@@ -186,14 +192,23 @@ public final class UserTransaction implements AutoCloseable {
 
     public void revoke(String name, List<UserRight> rights) {
         requireRole(name);
+        goal = new UserGoal(name, null, List.of(), rights);
         onEach((shard, connection) ->
-                apply(shard, connection, same -> plan(shard, same, name).revoke(rights)));
+                takeAway(shard, connection, plan(shard, connection, name).revoke(rights)));
     }
 
     public void remove(String name) {
         requireRole(name);
+        goal = new UserGoal(name, null, List.of(), List.of(UserRight.of(Right.LOG_IN), UserRight.of(Right.ADMINISTER)));
         onEach((shard, connection) ->
-                apply(shard, connection, same -> plan(shard, same, name).remove()));
+                takeAway(shard, connection, plan(shard, connection, name).remove()));
+    }
+
+    /** A REVOKE of another role's grant has no effect. What can be taken is taken even so, and {@link UserOutcome} names the rest. */
+    private void takeAway(String shard, Connection connection, List<String> statements) throws SQLException {
+        for (String statement : statements) {
+            run(shard, connection, statement);
+        }
     }
 
     /** A misspelled name must not look like a user who has been locked out. */
@@ -209,14 +224,14 @@ public final class UserTransaction implements AutoCloseable {
     public UserChanges commit() {
         outcome = "Some shards may have the change. Run the same command again to complete it.";
         onEach((shard, connection) -> connection.commit());
-        return new UserChanges(shown, List.copyOf(notes));
+        return new UserChanges(shown, List.copyOf(notes), goal);
     }
 
     private UserPlan plan(String shard, Connection connection, String name) throws SQLException {
         return new UserPlan(connection, shard, roles, name, notes::add);
     }
 
-    /** A GRANT without the grant option only warns, and so does a REVOKE of what another role has granted. */
+    /** A GRANT without the grant option only warns. */
     private void apply(String shard, Connection connection, ShardSessions.Work<List<String>> missing)
             throws SQLException {
         List<String> statements = missing.on(connection);
@@ -225,11 +240,10 @@ public final class UserTransaction implements AutoCloseable {
         }
         List<String> left = dryRun || statements.isEmpty() ? List.of() : missing.on(connection);
         if (!left.isEmpty()) {
-            throw new StartRefusedException(
-                    shard + ": these statements have no effect when "
-                            + connection.getMetaData().getUserName() + " runs them: " + String.join("; ", left) + ". "
-                            + outcome
-                            + " A GRANT needs the object's owner or the grant option, and a REVOKE needs the role that made the grant.");
+            throw new StartRefusedException(shard + ": these statements have no effect when "
+                    + connection.getMetaData().getUserName() + " runs them: " + String.join("; ", left) + ". "
+                    + outcome
+                    + " A GRANT needs the object's owner or the grant option.");
         }
     }
 
@@ -262,8 +276,13 @@ public final class UserTransaction implements AutoCloseable {
             case "42501" ->
                 " Use a role that has CREATEROLE and inherits the owners of the tables. Since PostgreSQL 16 it also needs ADMIN OPTION on the grid's roles (docs/operations/users.md).";
             case "42710" ->
-                " The grid needs that name for a group. Rename the role, or hand it over with COMMENT ON ROLE name IS "
-                        + ServerPreparation.literal(roles.mark()) + ".";
+                " The grid needs that name for a group. Rename the role, or hand it over:"
+                        + roles.groups().stream()
+                                .filter(group ->
+                                        String.valueOf(failure.getMessage()).contains(group))
+                                .map(group -> "\n    COMMENT ON ROLE " + TableShape.quoted(group) + " IS "
+                                        + ServerPreparation.literal(roles.mark()) + ";")
+                                .collect(Collectors.joining());
             default -> "";
         };
     }

@@ -8,6 +8,7 @@ import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserGroup;
+import io.throughline.mapstore.grants.CallerDependence;
 import io.throughline.mapstore.grants.Grants;
 import io.throughline.mapstore.grants.GrantsQuery;
 import io.throughline.mapstore.internal.Finding;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -71,14 +73,16 @@ public final class UsersCheck {
     }
 
     public static Map<String, Grants> read(Connection connection, GridConfig config, String shard) throws SQLException {
+        return GrantsQuery.run(connection, withShapes(connection, config, shard), shard);
+    }
+
+    /** Completes the maps on this shard's tables, except those that are out of service. */
+    static GridConfig withShapes(Connection connection, GridConfig config, String shard) throws SQLException {
         Map<String, GridMapConfig> found = UserTables.on(connection, config, UserTables.of(shard, config.maps()))
                 .maps();
-        return GrantsQuery.run(
-                connection,
-                config.withMaps(config.maps().stream()
-                        .map(map -> found.getOrDefault(map.name(), map))
-                        .toList()),
-                shard);
+        return config.withMaps(config.maps().stream()
+                .map(map -> found.getOrDefault(map.name(), map))
+                .toList());
     }
 
     public static List<Finding> onPrimary(Connection connection, GridConfig config, String shard, String where)
@@ -125,6 +129,13 @@ public final class UsersCheck {
                 grantedToPublic(connection, map).ifPresent(text -> findings.add(warning(where, text)));
             }
         }
+        List<GridMapConfig> inService = UserTables.of(
+                        shard, withShapes(connection, config, shard).maps())
+                .stream()
+                .filter(GrantsQuery::isLookedUp)
+                .toList();
+        new TreeMap<>(CallerDependence.find(connection, inService))
+                .forEach((map, refusal) -> findings.add(warning(where, refusal.replaceFirst("\\.$", ""))));
         return findings;
     }
 

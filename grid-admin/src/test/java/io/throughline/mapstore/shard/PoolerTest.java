@@ -6,18 +6,23 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.admin.GridUsers;
 import io.throughline.admin.Poolers;
 import io.throughline.admin.inspection.ServerCheck;
+import io.throughline.admin.users.UserOutcome;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.localpostgres.UnusualSettings;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
+import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.fixture.OneServerGrid;
 import io.throughline.mapstore.fixture.PgBouncer;
+import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.migration.SchemaMigration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +93,29 @@ class PoolerTest {
         GridConfig config = new GridConfigReader().read(settings(pooler));
         return new ShardConnections("throughline", config.database().credentials(), config.connections(), "a test")
                 .primaryOf(config.shards().get(0));
+    }
+
+    @Test
+    void a_password_that_the_poolers_file_does_not_have_is_reported() throws IOException {
+        Credentials postgres = new Credentials("postgres", new Secret(server.password()));
+        Map<String, String> file =
+                Map.of("throughline", server.password(), "postgres", server.password(), "shop", "the old password");
+        try (PgBouncer pooler = PgBouncer.start(server.port(), file)) {
+            GridConfig config = new GridConfigReader().read(settings(pooler));
+            GridUsers users = new GridUsers(config, shard -> new Administrator(postgres, null));
+            BiFunction<String, String, UserOutcome> add =
+                    (user, password) -> UserOutcome.of(config, users.add(user, new Secret(password), List.of()));
+
+            UserOutcome agreeing = add.apply("shop", "the old password");
+            assertThat(agreeing.faults()).isEmpty();
+            assertThat(agreeing.notes()).isEmpty();
+            for (String user : List.of("shop", "unlisted")) {
+                assertThat(add.apply(user, "the new password").faults())
+                        .singleElement()
+                        .asString()
+                        .contains(pooler.address(), "auth_file");
+            }
+        }
     }
 
     /** As another application does. */

@@ -26,7 +26,11 @@ public record RightsCheck(GridConfig config) {
 
     private static final int ANSWER_SECONDS = 3;
     private static final String IN_GROUP = "SELECT pg_has_role(to_regrole(quote_ident(?)), ?)";
-    private static final String ON_TABLE = "SELECT has_table_privilege(to_regclass(?), ?) IS NOT FALSE";
+
+    /** A reader may have only the map's columns. */
+    private static final String ON_TABLE = """
+            SELECT (has_table_privilege(relation, privilege) OR privilege = 'SELECT' AND has_any_column_privilege(relation, 'SELECT')) IS NOT FALSE
+            FROM (VALUES (to_regclass(?), ?)) AS given (relation, privilege)""";
 
     /**
      * Returns false if no server could be asked.

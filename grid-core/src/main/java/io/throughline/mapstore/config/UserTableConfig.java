@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param recordType the type name of the Compact records with {@code value-format: columns}, and null with {@code json}
  * @param columns the columns that the file mentions, by their names
  * @param shape null until the table has been looked up on its shard
+ * @param sameForAllUsers whether the users of a secure grid may read a view whose rows can depend on the role that asks
  */
 public record UserTableConfig(
         String table,
@@ -25,7 +26,8 @@ public record UserTableConfig(
         boolean allowInserts,
         @Nullable String recordType,
         Map<String, ColumnRule> columns,
-        @Nullable TableShape shape) {
+        @Nullable TableShape shape,
+        boolean sameForAllUsers) {
 
     /** @param field the column's name in values */
     public record ColumnRule(String field, boolean readOnly, boolean omit) {}
@@ -34,13 +36,35 @@ public record UserTableConfig(
         columns = Map.copyOf(columns);
     }
 
+    public UserTableConfig(
+            String table,
+            @Nullable String keyColumn,
+            String shard,
+            boolean shardStated,
+            boolean readOnly,
+            boolean allowInserts,
+            @Nullable String recordType,
+            Map<String, ColumnRule> columns,
+            @Nullable TableShape shape) {
+        this(table, keyColumn, shard, shardStated, readOnly, allowInserts, recordType, columns, shape, false);
+    }
+
     public ColumnRule ruleOf(String column) {
         return columns.getOrDefault(column, new ColumnRule(column, false, false));
     }
 
     UserTableConfig with(TableShape found) {
         return new UserTableConfig(
-                table, keyColumn, shard, shardStated, readOnly, allowInserts, recordType, columns, found);
+                table,
+                keyColumn,
+                shard,
+                shardStated,
+                readOnly,
+                allowInserts,
+                recordType,
+                columns,
+                found,
+                sameForAllUsers);
     }
 
     /** @throws NullPointerException if the table has not been looked up */

@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,8 @@ public final class GrantsQuery {
     /**
      * {@code pg_has_role} is true for every superuser, so membership must also be on record. Otherwise a member would let anybody guess a
      * superuser's password, past the addresses of pg_hba.conf. Tables are found by a join, because {@code to_regclass} fails for the whole
-     * query if one schema is forbidden. The test for policies follows PostgreSQL's {@code check_enable_rls}. A view with
-     * {@code security_invoker} would show the user other rows than it shows the members.
+     * query if one schema is forbidden. The test for policies follows PostgreSQL's {@code check_enable_rls}. Grants on columns
+     * give SELECT if they cover all that the map shows.
      */
     private static final String SQL = """
             WITH RECURSIVE admitted (id) AS (
@@ -39,20 +40,20 @@ public final class GrantsQuery {
                 GROUP BY 1, 2, 3
             ), tables AS MATERIALIZED (
                 SELECT declared, pg_class.oid AS relation, relnamespace, relowner, relrowsecurity, relforcerowsecurity,
-                       EXISTS (SELECT FROM pg_options_to_table(reloptions)
-                               WHERE CASE option_name WHEN 'security_invoker' THEN option_value::boolean END) AS of_invoker
-                FROM unnest(?::text[], ?::text[]) AS given (declared, name)
+                       ARRAY(SELECT attnum FROM pg_catalog.pg_attribute
+                             WHERE attrelid = pg_class.oid AND attname::text = ANY (columns::text[])) AS shown
+                FROM unnest(?::text[], ?::text[], ?::text[]) AS given (declared, name, columns)
                 LEFT JOIN pg_catalog.pg_namespace ON nspname = (parse_ident(name))[1]::name
                 LEFT JOIN pg_catalog.pg_class ON relnamespace = pg_namespace.oid AND relname = (parse_ident(name))[2]::name
             )
             SELECT rolname, roles, declared, ARRAY(
                 SELECT privilege FROM unnest('{SELECT, INSERT, UPDATE, DELETE, TRUNCATE}'::text[]) AS privilege
-                WHERE has_table_privilege(id, relation, privilege)
+                WHERE has_table_privilege(id, relation, privilege) OR privilege = 'SELECT'
+                    AND (SELECT bool_and(has_column_privilege(id, relation, number, 'SELECT')) FROM unnest(shown) AS number)
                 UNION ALL
                 SELECT '%s' WHERE has_schema_privilege(id, relnamespace, 'USAGE')
                 UNION ALL
-                SELECT '%s' WHERE NOT of_invoker
-                    AND (relrowsecurity IS NOT TRUE OR bypasses OR NOT relforcerowsecurity AND pg_has_role(id, relowner, 'USAGE')))
+                SELECT '%s' WHERE relrowsecurity IS NOT TRUE OR bypasses OR NOT relforcerowsecurity AND pg_has_role(id, relowner, 'USAGE'))
             FROM users LEFT JOIN tables ON true""".formatted(Grants.SCHEMA_USAGE, Grants.ALL_ROWS);
 
     private GrantsQuery() {}
@@ -63,16 +64,23 @@ public final class GrantsQuery {
         List<GridMapConfig> tables = grid.tables().stream()
                 .filter(map -> map.isOn(shard) && isLookedUp(map))
                 .toList();
+        Map<String, String> closed = CallerDependence.find(connection, tables);
+        List<String> columns = new ArrayList<>();
+        for (GridMapConfig map : tables) {
+            columns.add(String.valueOf(
+                    connection.createArrayOf("text", MapColumns.shown(map).toArray())));
+        }
         Map<String, Grants> users = new HashMap<>();
         try (PreparedStatement query = connection.prepareStatement(SQL)) {
             query.setString(1, group);
             query.setObject(2, tables.stream().map(GridMapConfig::declaredAs).toArray(String[]::new));
             query.setObject(3, tables.stream().map(GridMapConfig::table).toArray(String[]::new));
+            query.setObject(4, columns.toArray(String[]::new));
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
                     Set<String> roles = texts(rows, 2);
-                    Grants grants =
-                            users.computeIfAbsent(rows.getString(1), user -> new Grants(roles, new HashMap<>()));
+                    Grants grants = users.computeIfAbsent(
+                            rows.getString(1), user -> new Grants(roles, new HashMap<>(), closed));
                     if (rows.getString(3) != null) {
                         grants.privileges().put(rows.getString(3), texts(rows, 4));
                     }

@@ -1,9 +1,7 @@
 package io.throughline.member.users;
 
-import io.throughline.admin.users.UserRight;
 import io.throughline.mapstore.config.Secret;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,15 +55,6 @@ final class AddUser implements Callable<Integer> {
             throw output.misuse("--reset-password needs --password-file.");
         }
         Secret password = change.userPassword(passwordFile);
-        List<UserRight> rights = options.rights();
-        return change.run(
-                config -> name,
-                users -> users.add(name, password, resetPassword, rights),
-                user -> rights.stream()
-                        .filter(right -> !user.rights().contains(right))
-                        .findFirst()
-                        .map(
-                                right -> "The grants are made, but members still refuse '" + right
-                                        + "'. The shards disagree about the user, or the map is out of service, or its view has security_invoker. Run doctor."));
+        return change.run(config -> name, users -> users.add(name, password, resetPassword, options.rights()));
     }
 }

@@ -3,6 +3,7 @@ package io.throughline.member.users;
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.users.ListedUser;
 import io.throughline.admin.users.UserChanges;
+import io.throughline.admin.users.UserOutcome;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.PasswordFile;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
 /** Runs a change as PostgreSQL's administrator, and checks its effect; a picocli mixin. */
 final class ChangeOptions {
 
-    /** The exit status if the statements have run, but the user's rights are not those that were asked for. */
+    /** The exit status if the statements have run, but the user's rights or password are not those that were asked for. */
     private static final int WITHOUT_EFFECT = 1;
 
     @Option(names = "--dry-run", description = "Print the SQL for each shard, without passwords, and change nothing.")
@@ -48,22 +49,20 @@ final class ChangeOptions {
         this.output = output;
     }
 
-    /** @param fault says what is wrong with the user's rights after the change */
-    int run(
-            Function<GridConfig, String> user,
-            Function<GridUsers, UserChanges> change,
-            Function<ListedUser, Optional<String>> fault) {
+    int run(Function<GridConfig, String> user, Function<GridUsers, UserChanges> change) {
         return output.run(site, config -> {
-            UserChanges changes = change.apply(dryRun ? GridUsers.dryRun(config) : asAdministrator(config));
-            List<ListedUser> now = dryRun
-                    ? List.of()
-                    : GridUsers.list(config).stream()
-                            .filter(listed -> listed.name().equals(user.apply(config)))
-                            .toList();
-            output.changes(changes, dryRun, now);
-            Optional<String> wrong = now.stream().findFirst().flatMap(fault);
-            wrong.ifPresent(output::say);
-            return wrong.isPresent() ? WITHOUT_EFFECT : 0;
+            if (dryRun) {
+                output.changes(change.apply(GridUsers.dryRun(config)), true, List.of(), List.of());
+                return 0;
+            }
+            UserChanges changes = change.apply(asAdministrator(config));
+            UserOutcome outcome = UserOutcome.of(config, changes);
+            List<ListedUser> now = GridUsers.list(config).stream()
+                    .filter(listed -> listed.name().equals(user.apply(config)))
+                    .toList();
+            output.changes(changes, false, now, outcome.faults());
+            outcome.notes().forEach(output::say);
+            return outcome.faults().isEmpty() ? 0 : WITHOUT_EFFECT;
         });
     }
 

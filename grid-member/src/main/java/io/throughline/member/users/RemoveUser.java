@@ -1,6 +1,5 @@
 package io.throughline.member.users;
 
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,11 +32,6 @@ final class RemoveUser implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return change.run(
-                config -> name,
-                users -> users.remove(name),
-                user -> Optional.of(
-                        name
-                                + " is still a user, as a member of another role that is one. End that membership with REVOKE."));
+        return change.run(config -> name, users -> users.remove(name));
     }
 }

@@ -1,10 +1,8 @@
 package io.throughline.member.users;
 
 import io.throughline.admin.users.UserRight;
-import io.throughline.mapstore.config.Right;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -13,7 +11,7 @@ import picocli.CommandLine.Parameters;
         name = "revoke",
         description = {
             "Takes rights away from a user.",
-            "--read takes all rights on the map, and --write leaves reading. --process takes the right to run processors on all maps."
+            "Each option undoes the same option of 'add', and leaves what the user's other rights need. --read takes all rights on the map."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,
@@ -43,17 +41,6 @@ final class RevokeRights implements Callable<Integer> {
         if (rights.isEmpty()) {
             throw output.misuse("Name the rights to take away, such as --write MAP.");
         }
-        return change.run(
-                config -> name,
-                users -> users.revoke(name, rights),
-                user -> rights.stream()
-                        .flatMap(right -> right.right() == Right.WRITE
-                                ? Stream.of(right, new UserRight(Right.DELETE, right.map()))
-                                : Stream.of(right))
-                        .filter(right ->
-                                user.rights().contains(right) || user.disputed().containsKey(right))
-                        .findFirst()
-                        .map(right -> name + " still has '" + right
-                                + "', as an administrator, through another role or through PUBLIC. Revoke it there."));
+        return change.run(config -> name, users -> users.revoke(name, rights));
     }
 }

@@ -3,7 +3,6 @@ package io.throughline.member.users;
 import io.throughline.admin.GridUsers;
 import io.throughline.mapstore.config.Secret;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,6 +37,6 @@ final class SetUpUsers implements Callable<Integer> {
     @Override
     public Integer call() {
         Secret password = change.userPassword(passwordFile);
-        return change.run(GridUsers::administrator, users -> users.setUp(password), user -> Optional.empty());
+        return change.run(GridUsers::administrator, users -> users.setUp(password));
     }
 }

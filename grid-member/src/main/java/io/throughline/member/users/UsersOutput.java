@@ -62,18 +62,25 @@ final class UsersOutput {
         }
     }
 
-    /** @param users those that the change concerns, as they are now */
-    void changes(UserChanges changes, boolean dryRun, List<ListedUser> users) {
+    /**
+     * @param users those that the change concerns, as they are now
+     * @param faults what is not as it was asked for
+     */
+    void changes(UserChanges changes, boolean dryRun, List<ListedUser> users, List<String> faults) {
         if (json) {
             ObjectNode document = document(users).put("dryRun", dryRun);
             ObjectNode statements = document.putObject("statements");
             changes.statements().forEach((shard, own) -> own.forEach(statements.putArray(shard)::add));
             changes.notes().forEach(document.putArray("notes")::add);
+            faults.forEach(document.putArray("faults")::add);
             print(document.toPrettyString());
+            faults.forEach(this::say);
             return;
         }
         if (dryRun) {
             changes.statements().forEach(this::script);
+        } else if (!faults.isEmpty()) {
+            print("The result is not what you asked for.");
         } else if (changes.statements().values().stream().allMatch(List::isEmpty)) {
             print("There was nothing to change.");
         } else {
@@ -81,6 +88,7 @@ final class UsersOutput {
         }
         users.forEach(this::describe);
         changes.notes().forEach(this::say);
+        faults.forEach(this::say);
     }
 
     private void script(String shard, List<String> statements) {

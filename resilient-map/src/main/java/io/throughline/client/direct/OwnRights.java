@@ -28,14 +28,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnRights {
 
-    /** A client's file need not name the members' role, so the group of users is known by its ending and by the schema that it opens. */
+    /**
+     * A client's file need not name the members' role, so the group of users is known by its ending and by the schema that it opens. A
+     * reader may have only the map's columns, and members and PostgreSQL both check which.
+     */
     private static final String SQL = """
         SELECT rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND has_database_privilege(current_database(), 'CONNECT')
                 AND has_schema_privilege('throughline', 'USAGE')
                 AND EXISTS (SELECT FROM pg_catalog.pg_roles WHERE right(rolname, 6) = '_users' AND pg_has_role(oid, 'USAGE')),
             name, ARRAY(
                 SELECT privilege FROM unnest('{SELECT, INSERT, UPDATE, DELETE}'::text[]) AS privilege
-                WHERE NOT (has_table_privilege(pg_class.oid, privilege) AND has_schema_privilege(relnamespace, 'USAGE')))
+                WHERE NOT (has_schema_privilege(relnamespace, 'USAGE') AND (has_table_privilege(pg_class.oid, privilege)
+                    OR privilege = 'SELECT' AND has_any_column_privilege(pg_class.oid, 'SELECT'))))
         FROM pg_catalog.pg_roles LEFT JOIN unnest(?::text[]) AS given (name) ON true
             LEFT JOIN pg_catalog.pg_namespace ON nspname = (parse_ident(name))[1]::name
             LEFT JOIN pg_catalog.pg_class ON relnamespace = pg_namespace.oid AND relname = (parse_ident(name))[2]::name

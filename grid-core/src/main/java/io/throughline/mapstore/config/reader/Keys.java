@@ -369,6 +369,11 @@ final class Keys {
             "allow-inserts",
             false,
             "With `table`: whether a put may insert a key although the key column takes its values from a sequence."));
+    static final Flag SAME_FOR_ALL_USERS = MAP.add(
+            new Flag(
+                    "same-for-all-users",
+                    false,
+                    "With `table`, on a secure grid: whether users may read a view whose rows can depend on who asks. They see what the members' role sees."));
     static final Text TYPE_NAME = MAP.add(new Text(
             "type-name",
             null,
@@ -387,7 +392,8 @@ final class Keys {
     static final Flag OMIT = COLUMN.add(new Flag("omit", false, "Whether values lack the column."));
 
     /** Only a map with {@link #TABLE} may have these. */
-    static final List<Key> WITH_TABLE = List.of(KEY_COLUMN, TABLE_SHARD, READ_ONLY, ALLOW_INSERTS, TYPE_NAME, COLUMNS);
+    static final List<Key> WITH_TABLE =
+            List.of(KEY_COLUMN, TABLE_SHARD, READ_ONLY, ALLOW_INSERTS, SAME_FOR_ALL_USERS, TYPE_NAME, COLUMNS);
 
     static final Texts EXCLUDED_MAPS = ROOT.add(
             new Texts(

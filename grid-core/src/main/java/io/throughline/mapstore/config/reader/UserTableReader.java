@@ -52,7 +52,8 @@ record UserTableReader(Section map, List<String> shards) {
                 map.get(Keys.ALLOW_INSERTS),
                 records ? typeName : null,
                 columns(),
-                null);
+                null,
+                map.get(Keys.SAME_FOR_ALL_USERS));
     }
 
     private String shard() {

@@ -8,8 +8,6 @@ import io.throughline.mapstore.config.SecurityConfig.StructureRights;
 import io.throughline.mapstore.config.UserGroup;
 import io.throughline.mapstore.config.text.KnownKeys;
 import io.throughline.mapstore.grants.Grants;
-import io.throughline.mapstore.grants.GrantsQuery;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -102,7 +100,7 @@ final class User {
             return null;
         }
         String group = lacks(right);
-        return group == null ? missingGrants(right, table) : group;
+        return group == null ? grants.obstacle(name, right, table) : group;
     }
 
     /**
@@ -132,28 +130,6 @@ final class User {
     GridMapConfig declarationOf(String map) {
         GridMapConfig named = mapsByName.get(map);
         return named == null ? grid.patterns().matching(map).orElse(null) : named;
-    }
-
-    private String missingGrants(Right right, GridMapConfig table) {
-        if (!GrantsQuery.isLookedUp(table)) {
-            return "The map is out of service, so its table's grants are unknown. Run doctor.";
-        }
-        Set<String> held = grants.on(table.name());
-        if (!held.isEmpty() && !held.contains(Grants.ALL_ROWS)) {
-            return table.table()
-                    + " has row-level security or security_invoker, and members cannot hide rows from some users. Give the user BYPASSRLS, or put the map on an ordinary view.";
-        }
-        List<String> needs = new ArrayList<>();
-        List<String> privileges = right.privileges().stream()
-                .filter(privilege -> !held.contains(privilege))
-                .toList();
-        if (!privileges.isEmpty()) {
-            needs.add("GRANT " + String.join(", ", privileges) + " ON " + table.table() + " TO " + quoted(name));
-        }
-        if (!held.contains(Grants.SCHEMA_USAGE)) {
-            needs.add("USAGE on the schema of " + table.table());
-        }
-        return "It needs " + String.join(" and ", needs) + " on every shard of the map. See './grid users add --help'.";
     }
 
     @Nullable

@@ -86,13 +86,19 @@ class LoginsAndRightsTest {
     void start(GridDatabase given) {
         database = given;
         secure = new SecureDatabase(database);
-        shop = Shop.create(
-                database,
-                "CREATE TABLE customers (id bigint PRIMARY KEY, name text); CREATE TABLE prices (id bigint PRIMARY KEY, cents int)");
+        shop = Shop.create(database, """
+                CREATE TABLE customers (id bigint PRIMARY KEY, name text); CREATE TABLE prices (id bigint PRIMARY KEY, cents int);
+                CREATE TABLE salaries (id text PRIMARY KEY, amount integer, note text); INSERT INTO salaries VALUES ('ada', 9000);
+                CREATE VIEW guarded WITH (security_invoker) AS TABLE salaries;
+                CREATE VIEW nested AS TABLE salaries; CREATE VIEW accepted AS TABLE guarded""");
         grid = EmbeddedGrid.start(
                 database,
                 1,
-                yaml -> yaml + Shop.map("customers") + Shop.map("prices", "read-only: true") + """
+                yaml -> yaml + Shop.map("customers")
+                        + Shop.map("prices", "read-only: true")
+                        + Shop.map("nested", "key-column: id")
+                        + Shop.map("accepted", "key-column: id", "same-for-all-users: true")
+                        + Shop.map("salaries", "columns: {note: {omit: true}}") + """
                   'orders-*': {value-format: text, schema: orders}
                   sessions: {value-format: text, semantics: plain}
                 whole-map-calls: stored
@@ -371,6 +377,35 @@ class LoginsAndRightsTest {
             before.awaitClosed();
         }
         assertThat(sizeAs(user, "customers")).startsWith(DENIED).contains("row-level security");
+    }
+
+    @Test
+    void a_view_that_comes_to_depend_on_its_caller_is_closed_unless_the_operator_has_accepted_that()
+            throws IOException {
+        String user = secure.addUser("intern");
+        shop.execute("GRANT USAGE ON SCHEMA shop TO intern; GRANT SELECT ON shop.nested, shop.accepted TO intern");
+        try (RawClient before = connect(user)) {
+            eventually(() ->
+                    assertThat(before.ask(MapSizeCodec.encodeRequest("nested"))).isEmpty());
+            shop.execute("CREATE OR REPLACE VIEW shop.nested AS TABLE shop.guarded");
+            before.awaitClosed();
+        }
+        assertThat(sizeAs(user, "nested"))
+                .startsWith(DENIED)
+                .contains("shop.guarded has security_invoker", "same-for-all-users: true");
+        assertThat(sizeAs(user, "accepted")).isEmpty();
+    }
+
+    @Test
+    void grants_on_all_columns_of_a_map_let_a_user_read_it() {
+        String user = secure.addUser("teller");
+        shop.execute("GRANT USAGE ON SCHEMA shop TO teller; GRANT SELECT (id, note) ON shop.salaries TO teller");
+        HazelcastInstance client = clientOf(user);
+        String grant = "GRANT SELECT (\"id\", \"amount\", ctid, xmin) ON \"shop\".\"salaries\" TO \"teller\"";
+        assertDenied(() -> client.getMap("salaries").get("ada"), grant);
+        shop.execute(grant);
+        eventually(
+                () -> assertThatCode(() -> client.getMap("salaries").get("ada")).doesNotThrowAnyException());
     }
 
     @Test

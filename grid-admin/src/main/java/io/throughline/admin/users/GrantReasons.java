@@ -1,0 +1,98 @@
+package io.throughline.admin.users;
+
+import io.throughline.mapstore.config.Right;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Why a role has its privileges on one map's table. A reason is a right that was added, such as "write", or a privilege that the role has
+ * for its own sake, such as "SELECT". The role should have exactly the privileges of its reasons, so taking one reason away leaves what the
+ * others need. It does no input or output. Not thread-safe.
+ */
+final class GrantReasons {
+
+    /** Stands for SELECT on only those columns that the map shows. */
+    static final String COLUMNS = "SELECT of columns";
+
+    private static final Map<String, List<String>> RIGHTS = Map.of(
+            "write", Right.PROCESS.privileges(),
+            "process", Right.PROCESS.privileges(),
+            "delete", Right.DELETE.privileges(),
+            "clear", Right.CLEAR.privileges());
+
+    private static final List<String> WORDS = Stream.of(RIGHTS.keySet(), TableRights.ALL, List.of(COLUMNS))
+            .flatMap(words -> words.stream())
+            .toList();
+
+    private final String map;
+    private final Set<String> reasons = new HashSet<>();
+
+    /** @param held the privileges that are granted to the role itself */
+    GrantReasons(String map, RoleComment comment, Set<String> held) {
+        this.map = map;
+        WORDS.stream()
+                .filter(word -> comment.has(word, map) && covers(held, word))
+                .forEach(reasons::add);
+        Set<String> explained = privileges();
+        held.stream().filter(privilege -> !explained.contains(privilege)).forEach(reasons::add);
+    }
+
+    private static List<String> privilegesOf(String reason) {
+        return RIGHTS.getOrDefault(reason, List.of(reason));
+    }
+
+    private static boolean covers(Set<String> privileges, String reason) {
+        return privileges.containsAll(privilegesOf(reason))
+                || (reason.equals(COLUMNS) && privileges.contains("SELECT"));
+    }
+
+    Set<String> privileges() {
+        return reasons.stream().flatMap(reason -> privilegesOf(reason).stream()).collect(Collectors.toSet());
+    }
+
+    /** @param omitsColumns whether the table has columns that the map does not show */
+    void add(UserRight right, boolean omitsColumns) {
+        String reason = right.right() != Right.READ ? right.word() : omitsColumns ? COLUMNS : "SELECT";
+        if (hasRights() || !covers(privileges(), reason)) {
+            reasons.add(reason);
+        }
+    }
+
+    /** Also takes the rights that rest on this one. Writing and clearing share DELETE, which goes with the last of them. */
+    void revoke(Right right) {
+        switch (right) {
+            case READ -> reasons.clear();
+            case WRITE -> take("TRUNCATE", "write", "process", "INSERT", "UPDATE");
+            case CLEAR -> take("UPDATE", "clear", "TRUNCATE");
+            case DELETE -> {
+                if (!Collections.disjoint(reasons, List.of("write", "process"))) {
+                    reasons.addAll(Right.WRITE.privileges());
+                }
+                reasons.removeAll(List.of("write", "process", "delete", "clear", "DELETE", "TRUNCATE"));
+            }
+            case PROCESS -> reasons.remove("process");
+            case LOG_IN, MONITOR, ADMINISTER -> throw new IllegalArgumentException(right + " concerns no map");
+        }
+    }
+
+    private void take(String needsDelete, String... unwanted) {
+        reasons.removeAll(List.of(unwanted));
+        if (!privileges().contains(needsDelete)) {
+            reasons.removeAll(List.of("delete", "DELETE"));
+        }
+    }
+
+    private boolean hasRights() {
+        return !Collections.disjoint(reasons, RIGHTS.keySet());
+    }
+
+    /** Privileges alone need no lines, because the grants show them. */
+    void writeTo(RoleComment comment) {
+        WORDS.forEach(word -> comment.set(word, map, hasRights() && reasons.contains(word)));
+    }
+}
