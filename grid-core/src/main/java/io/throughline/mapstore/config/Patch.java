@@ -71,8 +71,8 @@ public enum Patch {
     WAITING_MIGRATIONS(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Lets a partition's running writes end before it migrates.",
-            "Such a write is repeated or ends as unknown whenever a member joins or leaves."),
+            "Lets a partition's running writes end before it migrates, and lets clients add their listeners to a new member first.",
+            "Such a write is repeated or ends as unknown whenever a member joins or leaves. Listeners miss events when one joins."),
     MEMBER_RETRIES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,

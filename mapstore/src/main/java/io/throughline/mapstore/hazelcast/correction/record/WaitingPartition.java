@@ -4,6 +4,7 @@ import com.hazelcast.internal.partition.InternalPartition;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.partition.PartitionReplicaInterceptor;
 import com.hazelcast.internal.partition.impl.InternalPartitionImpl;
+import com.hazelcast.internal.partition.operation.MigrationRequestOperation;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationexecutor.OperationRunner;
@@ -29,15 +30,19 @@ import io.throughline.mapstore.hazelcast.hook.PrivateFields;
  *       replica's version before the entries ({@code PartitionReplicaSyncRequestOffloadable}).
  * </ul>
  *
+ * <p>A migration to a new member does not get the mark either, until clients have had time to reach that member ({@link NewOwners}).
+ *
  * <p>As thread-safe as Hazelcast's, which sets and clears the mark on the partition thread.
  */
 public final class WaitingPartition extends InternalPartitionImpl {
 
     private final RunningWrites writes;
     private final OperationRunner runner;
+    private final NewOwners newOwners;
     private volatile boolean repairsBackup;
 
-    private WaitingPartition(InternalPartition hazelcasts, RunningWrites writes, OperationRunner runner)
+    private WaitingPartition(
+            InternalPartition hazelcasts, RunningWrites writes, OperationRunner runner, NewOwners newOwners)
             throws ReflectiveOperationException {
         super(
                 hazelcasts.getPartitionId(),
@@ -48,6 +53,7 @@ public final class WaitingPartition extends InternalPartitionImpl {
                         PrivateFields.get(InternalPartitionImpl.class, "interceptor", hazelcasts));
         this.writes = writes;
         this.runner = runner;
+        this.newOwners = newOwners;
     }
 
     /**
@@ -59,8 +65,10 @@ public final class WaitingPartition extends InternalPartitionImpl {
         OperationRunner[] runners =
                 engine.getOperationService().getOperationExecutor().getPartitionOperationRunners();
         InternalPartition[] table = engine.getNode().partitionService.getInternalPartitions();
+        NewOwners newOwners = new NewOwners(engine);
         for (int partition = 0; partition < table.length; partition++) {
-            table[partition] = new WaitingPartition(table[partition], queues.writesOf(partition), runners[partition]);
+            table[partition] =
+                    new WaitingPartition(table[partition], queues.writesOf(partition), runners[partition], newOwners);
         }
         if (!(engine.getNode().partitionService.getPartition(0, false) instanceof WaitingPartition)) {
             throw new NoSuchFieldException("getInternalPartitions does not return the partition table itself");
@@ -74,6 +82,11 @@ public final class WaitingPartition extends InternalPartitionImpl {
             return false;
         }
         boolean ofOwner = HazelcastRuntime.isRunningOnPartitionThread() && isLocal();
+        if (ofOwner
+                && runner.currentTask() instanceof MigrationRequestOperation request
+                && newOwners.mustWait(request.getMigrationInfo(), System.nanoTime())) {
+            return false;
+        }
         repairsBackup = ofOwner && !(runner.currentTask() instanceof Operation);
         return (!ofOwner || repairsBackup || writes.mayMigrate(System.nanoTime())) && super.setMigrating();
     }

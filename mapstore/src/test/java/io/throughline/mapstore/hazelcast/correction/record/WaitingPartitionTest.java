@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.impl.operation.SetOperation;
+import com.hazelcast.map.listener.EntryAddedListener;
 import com.hazelcast.map.listener.EntryRemovedListener;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -17,18 +18,22 @@ import io.throughline.mapstore.fixture.ValueCall;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A member gives its partitions up while one of its writes is in the database. */
+/** A member gives its partitions up while writes are under way. */
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
@@ -84,6 +89,39 @@ class WaitingPartitionTest {
         assertThat(Partitions.rows(grid.database(), key)).isEqualTo(call.rows());
         if (call == ValueCall.REMOVE) {
             await().atMost(SOON).until(() -> removed.contains(key));
+        }
+    }
+
+    @Test
+    void a_clients_listener_hears_every_write_while_a_member_joins() throws Exception {
+        HazelcastInstance client = grid.newClient();
+        IMap<String, String> map = client.getMap("other");
+        Set<String> heard = ConcurrentHashMap.newKeySet();
+        map.addEntryListener((EntryAddedListener<String, String>) event -> heard.add(event.getKey()), false);
+        AtomicBoolean stop = new AtomicBoolean();
+        Future<Integer> writes = Partitions.inBackground(() -> {
+            int count = 0;
+            for (; !stop.get(); count++) {
+                map.set("joining-" + count, "v");
+            }
+            return count;
+        });
+        HazelcastInstance newcomer = grid.join();
+        try {
+            await().atMost(SOON)
+                    .until(() -> newcomer.getPartitionService().getPartitions().stream()
+                            .anyMatch(partition -> partition.getOwner().localMember()));
+            int before = heard.size();
+            await().atMost(SOON).until(() -> heard.size() > before + 100);
+            stop.set(true);
+
+            int written = writes.get(60, SECONDS);
+            await().atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() -> assertThat(heard.size()).isEqualTo(written));
+        } finally {
+            stop.set(true);
+            client.shutdown();
+            grid.shutDown(newcomer);
         }
     }
 

@@ -1,0 +1,65 @@
+package io.throughline.mapstore.hazelcast.correction.record;
+
+import com.hazelcast.internal.partition.MigrationInfo;
+import com.hazelcast.internal.partition.PartitionReplica;
+import com.hazelcast.map.impl.MapService;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.eventservice.impl.EventServiceImpl;
+import com.hazelcast.spi.impl.eventservice.impl.EventServiceSegment;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Gives clients time to add their listeners to a new member before that member owns a partition. Thread-safe.
+ *
+ * <p>A client that connects to all members adds each listener to each member by itself, and an owner publishes events only to the
+ * listeners that it has ({@code ClientListenerServiceImpl.registersLocalOnly}, Hazelcast 5.7.0). A client looks for new members once a
+ * second ({@code ConnectToAllClusterMembersTask}), but partitions migrate at once. Other members forward the writes of that time to the
+ * new owner, and their events are lost.
+ *
+ * <p>The partitions serve as usual during the wait, and copies of backups are not refused. No member can see when all clients are done,
+ * so the wait has a fixed length.
+ */
+final class NewOwners {
+
+    /** A second until a client connects, and the rest for TLS, a login and the listeners on a JVM that has just started. */
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final NodeEngineImpl engine;
+    private final Map<UUID, Long> firstOffered = new HashMap<>();
+
+    NewOwners(NodeEngineImpl engine) {
+        this.engine = engine;
+    }
+
+    /** To be asked on the partition's owner. */
+    boolean mustWait(MigrationInfo migration, long nowNanos) {
+        PartitionReplica destination = migration.getDestination();
+        return migration.getDestinationNewReplicaIndex() == 0
+                && ownsNothing(destination)
+                && clientsListen()
+                && nowNanos - firstOffer(destination.uuid(), nowNanos) < WAIT_NANOS;
+    }
+
+    private boolean ownsNothing(PartitionReplica member) {
+        return Stream.of(engine.getNode().partitionService.getInternalPartitions())
+                .noneMatch(partition -> member.equals(partition.getOwnerReplicaOrNull()));
+    }
+
+    /** A new member gets all listeners that are not local when it joins. */
+    private boolean clientsListen() {
+        EventServiceSegment<?> maps =
+                ((EventServiceImpl) engine.getEventService()).getSegment(MapService.SERVICE_NAME, false);
+        return maps != null
+                && engine.getNode().getClientEngine().getClientEndpointCount() > 0
+                && maps.getRegistrationIdMap().values().stream().anyMatch(listener -> listener.isLocalOnly());
+    }
+
+    private synchronized long firstOffer(UUID member, long nowNanos) {
+        firstOffered.keySet().removeIf(known -> engine.getClusterService().getMember(known) == null);
+        return firstOffered.computeIfAbsent(member, first -> nowNanos);
+    }
+}
