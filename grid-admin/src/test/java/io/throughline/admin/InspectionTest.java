@@ -21,7 +21,10 @@ import java.net.Socket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class InspectionTest {
+
+    private static final Pattern PRINTED_SQL =
+            Pattern.compile("(ALTER|GRANT|SELECT) .*?(?=, and |, or |\\. | on the primary| is missing|$)");
 
     private static GridDatabase database;
     private static GridConfig config;
@@ -51,6 +57,17 @@ class InspectionTest {
                 .filter(finding ->
                         !finding.check().equals("disk") || finding.text().contains("1,024,001.0 GiB"))
                 .toList();
+    }
+
+    /** Runs the SQL that the findings print, as it stands, and expects that nothing is wrong afterwards. */
+    private static void follow(List<Finding> wrong) {
+        List<String> statements = wrong.stream()
+                .flatMap(finding -> PRINTED_SQL.matcher(finding.text()).results())
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        assertThat(statements).isNotEmpty().allSatisfy(statement -> database.execute("shard-1", statement));
+        await().atMost(Duration.ofMinutes(1)).until(() -> wrong(config), List::isEmpty);
     }
 
     private static void assertOnly(Level level, String check, String text, List<Finding> wrong) {
@@ -103,7 +120,11 @@ class InspectionTest {
                 .get(0);
         try {
             database.alterSystem("shard-1", "SET " + name + " = '" + value.replace("ONE", standby) + "'");
-            assertOnly(level, check, text, wrong(config));
+            List<Finding> wrong = wrong(config);
+            assertOnly(level, check, text, wrong);
+            if (wrong.get(0).text().contains("ALTER SYSTEM")) {
+                follow(wrong);
+            }
         } finally {
             database.alterSystem("shard-1", "RESET " + name);
         }
@@ -119,7 +140,11 @@ class InspectionTest {
         String role = "ALTER ROLE throughline IN DATABASE " + database.name();
         database.execute("shard-1", role + " SET " + name + " = '" + value + "'");
         try {
-            assertOnly(level, check, text, wrong(config));
+            List<Finding> wrong = wrong(config);
+            assertOnly(level, check, text, wrong);
+            if (level == Level.COSTS_SPEED) {
+                follow(wrong);
+            }
         } finally {
             database.execute("shard-1", role + " RESET " + name);
         }
@@ -130,16 +155,26 @@ class InspectionTest {
             ALTER ROLE throughline SUPERUSER                    | ALTER ROLE throughline NOSUPERUSER               | is a superuser
             REVOKE UPDATE ON kv.entries FROM throughline        | GRANT UPDATE ON kv.entries TO throughline        | lacks UPDATE
             REVOKE pg_read_all_stats FROM throughline           | GRANT pg_read_all_stats TO throughline           | GRANT pg_read_all_stats
+            ALTER TABLE kv.entries SET UNLOGGED                 | ALTER TABLE kv.entries SET LOGGED                | is an unlogged table
+            ALTER TABLE kv.entries ENABLE ROW LEVEL SECURITY    | ALTER TABLE kv.entries DISABLE ROW LEVEL SECURITY | row-level security
             ALTER TABLE kv.entries RENAME COLUMN value TO other | ALTER TABLE kv.entries RENAME COLUMN other TO value | has no column value
             """)
     void a_right_or_a_table(String change, String back, String text) {
         database.execute("shard-1", change);
         try {
-            assertThat(wrong(config)).singleElement().satisfies(finding -> {
+            List<Finding> wrong = wrong(config);
+            // The shard's tables differ from the other's too, if nothing else has kept the shards from being compared.
+            List<Finding> faults = wrong.stream()
+                    .filter(finding -> !finding.check().equals("drift"))
+                    .toList();
+            assertThat(faults).singleElement().satisfies(finding -> {
                 assertThat(finding.subject()).isEqualTo(primary());
                 assertThat(finding.level()).isEqualTo(Level.BREAKS_PROMISE);
                 assertThat(finding.text()).contains(text);
             });
+            if (!change.contains("RENAME")) {
+                follow(faults);
+            }
         } finally {
             database.execute("shard-1", back);
         }
@@ -156,6 +191,7 @@ class InspectionTest {
                     .containsExactly(
                             tuple("rights", "role throughline_owner may not make schemas"),
                             tuple("rights", "GRANT CONNECT"));
+            follow(wrong(config));
         } finally {
             database.execute("shard-1", owner + "throughline_owner");
         }
@@ -250,6 +286,7 @@ class InspectionTest {
         database.execute("shard-1", alter + 29);
         try {
             assertOnly(Level.COSTS_SPEED, "connections", alter + 60, wrong(config));
+            follow(wrong(config));
         } finally {
             database.execute("shard-1", alter + -1);
             await().until(() -> wrong(config), List::isEmpty); // The standbys follow a moment later.

@@ -169,6 +169,8 @@ class ShardChangesTest {
                 .hasMessageContainingAll("lower-case", "Add 'shard: one'", "uses the table kv.entries");
         first.execute(name, "CREATE TABLE mine (id int PRIMARY KEY)", "GRANT SELECT ON mine TO " + name);
         assertThatThrownBy(changes(config).remove("one")::apply).hasMessageContaining("your tables mine");
+        first.execute(name, changes(config).remove("one").obstacles().get(0).split("run there: ", 2)[1]);
+        assertThat(changes(config).remove("one").obstacles()).noneMatch(obstacle -> obstacle.contains("your tables"));
     }
 
     @Test
@@ -186,7 +188,7 @@ class ShardChangesTest {
             statement.execute("SELECT pg_advisory_lock_shared(" + RoutesTable.CLIENT_LOCK + ")");
             assertThatThrownBy(changes(config).enable(false)::apply)
                     .hasMessageContaining("GRANT pg_signal_backend TO \"dba\"");
-            first.execute(name, "GRANT pg_signal_backend TO dba");
+            first.execute(name, "GRANT pg_signal_backend TO \"dba\"");
             changes(config).enable(false).apply();
             assertThat(session.isValid(60)).isFalse();
             assertThat(otherProgram.isValid(60)).isTrue();

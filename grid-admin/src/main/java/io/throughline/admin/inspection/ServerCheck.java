@@ -1,5 +1,6 @@
 package io.throughline.admin.inspection;
 
+import io.throughline.admin.drift.DriftCheck;
 import io.throughline.admin.setup.UnfitServers;
 import io.throughline.admin.users.UsersCheck;
 import io.throughline.mapstore.StartRefusedException;
@@ -159,6 +160,9 @@ public final class ServerCheck {
             all.enabled &= check.enabled;
         }
         all.compareShards();
+        if (all.thorough) {
+            all.findings.addAll(DriftCheck.findings(config, all.findings));
+        }
         GridRecord.newest(all.records.values()).ifPresent(newest -> all.lookAtRoutes(file, newest));
         return new ServerFindings(all.findings, all.clocks);
     }

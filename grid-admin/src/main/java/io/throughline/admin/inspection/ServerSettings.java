@@ -18,9 +18,13 @@ import java.util.Objects;
 /** Settings with which members start, and which show on the day that something fails, or in every figure. */
 final class ServerSettings {
 
-    /** The server's own where a session of the grid's has another. */
+    /** The server's own where a session of the grid's has another. ALTER SYSTEM does not override a role's or a database's setting. */
     private static final String SETTINGS = """
-            SELECT name, CASE WHEN name LIKE 'tcp%' THEN reset_val ELSE setting END
+            SELECT name, CASE WHEN name LIKE 'tcp%' THEN reset_val ELSE setting END, CASE source
+                WHEN 'user' THEN format('ROLE %I', current_user)
+                WHEN 'database user' THEN format('ROLE %I IN DATABASE %I', current_user, current_database())
+                WHEN 'database' THEN format('DATABASE %I', current_database())
+                WHEN 'global' THEN 'ROLE ALL' END
             FROM pg_settings
             WHERE name IN ('wal_sender_timeout', 'wal_receiver_timeout', 'tcp_keepalives_idle', 'max_slot_wal_keep_size',
                            'synchronous_commit', 'synchronous_standby_names', 'checkpoint_timeout',
@@ -35,6 +39,9 @@ final class ServerSettings {
     private final String subject;
     private final List<Finding> findings;
 
+    /** The role or database from which a setting comes, by the setting's name. */
+    private final Map<String, String> origins = new HashMap<>();
+
     ServerSettings(GridConfig config, String subject, List<Finding> findings) {
         this.config = config;
         this.subject = subject;
@@ -47,6 +54,9 @@ final class ServerSettings {
                 ResultSet rows = statement.executeQuery(SETTINGS)) {
             while (rows.next()) {
                 settings.put(rows.getString(1), rows.getString(2));
+                if (rows.getString(3) != null) {
+                    origins.put(rows.getString(1), rows.getString(3));
+                }
             }
         }
         int before = findings.size();
@@ -146,6 +156,9 @@ final class ServerSettings {
     }
 
     private String set(String name, String value) {
+        if (origins.containsKey(name)) {
+            return "ALTER " + origins.get(name) + " SET " + name + " = '" + value + "' on the primary";
+        }
         return config.durability() == Durability.PROVIDER
                 ? "Set " + name + " to " + value + " in the provider's server parameters"
                 : "ALTER SYSTEM SET " + name + " = '" + value + "', and SELECT pg_reload_conf()";

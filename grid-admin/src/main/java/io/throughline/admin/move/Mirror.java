@@ -72,9 +72,11 @@ final class Mirror {
         for (MovedTable table : tables) {
             PartitionCheck check =
                     new PartitionCheck(source, table, claim.placement().shardMap());
+            UnvalidatedChecks unvalidated = new UnvalidatedChecks(source, table);
             table.byPages(source, pages -> {
                 long before = check.rowsOf(move);
                 check.read(pages);
+                unvalidated.require(rowsOf(table, pages));
                 progress.advance(check.rowsOf(move) - before);
                 catchUp();
             });

@@ -1,12 +1,13 @@
 package io.throughline.admin.move;
 
+import io.throughline.admin.drift.Drift;
+import io.throughline.admin.drift.ShardDescription;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.table.SqlTerms;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,22 +18,23 @@ final class MoveChecks {
 
     /** The bits 1 and 2 of tgtype mean FOR EACH ROW and BEFORE, and 4 and 8 mean INSERT and DELETE. */
     private static final String OBSTACLES = """
-            WITH entries AS (SELECT * FROM pg_class WHERE oid = ?::regclass)
-            SELECT format('has the trigger %I, which could alter or skip the rows that move. Disable it for the move.', tgname)
+            WITH entries AS (SELECT *, format('Run there: ALTER TABLE %s.entries', relnamespace::regnamespace) AS remedy FROM pg_class WHERE oid = ?::regclass)
+            SELECT format('has the trigger %I, which could alter or skip the rows that move. Disable it for the move. %s DISABLE TRIGGER %1$I;', tgname, remedy)
             FROM entries JOIN pg_trigger ON tgrelid = entries.oid WHERE tgtype & 3 = 3 AND tgtype & ? <> 0 AND tgenabled IN ('O', 'A')
             UNION ALL
-            SELECT format('has the rule %I, which could alter the move''s statements. Disable it for the move.', rulename)
+            SELECT format('has the rule %I, which could alter the move''s statements. Disable it for the move. %s DISABLE RULE %1$I;', rulename, remedy)
             FROM entries JOIN pg_rewrite ON ev_class = entries.oid WHERE ev_enabled IN ('O', 'A')
             UNION ALL
-            SELECT format('is referenced by the foreign key %I of %s, so deleting moved rows would cascade or fail. Drop that key.', conname, conrelid::regclass)
-            FROM entries JOIN pg_constraint ON confrelid = entries.oid
+            SELECT format('is referenced by the foreign key %I of %s, so deleting moved rows would cascade or fail. Drop that key.'
+                ' Run there: ALTER TABLE %2$s DROP CONSTRAINT %1$I;', conname, (pg_identify_object('pg_class'::regclass, conrelid, 0)).identity)
+            FROM entries JOIN pg_constraint ON confrelid = entries.oid WHERE conparentid = 0
             UNION ALL
-            SELECT 'is unlogged. Run ALTER TABLE … SET LOGGED.' FROM entries WHERE relpersistence <> 'p'
+            SELECT format('is unlogged. %s SET LOGGED;', remedy) FROM entries WHERE relpersistence <> 'p'
             UNION ALL
             SELECT 'is partitioned or takes part in inheritance. Only ordinary tables can move.' FROM entries
             WHERE relkind <> 'r' OR EXISTS (SELECT FROM pg_inherits WHERE entries.oid IN (inhrelid, inhparent))
             UNION ALL
-            SELECT format('belongs to %s. Give it to %I.', relowner::regrole, current_user) FROM entries WHERE NOT pg_has_role(relowner, 'USAGE')""";
+            SELECT format('belongs to %s. %s OWNER TO %I;', relowner::regrole, remedy, current_user) FROM entries WHERE NOT pg_has_role(relowner, 'USAGE')""";
 
     private static final int ON_INSERT = 4;
     private static final int ON_DELETE = 8;
@@ -47,28 +49,17 @@ final class MoveChecks {
             SELECT format('has the foreign key %I to %s, whose rows do not move.', conname, confrelid::regclass)
             FROM entries JOIN pg_constraint ON conrelid = entries.oid WHERE contype = 'f'
             UNION ALL
+            SELECT format('has the index %s, which is enforced within each shard, so rows that meet on one shard can conflict.', indexrelid::regclass)
+            FROM entries JOIN pg_index ON indrelid = entries.oid WHERE (indisunique OR indisexclusion) AND NOT indisprimary
+            UNION ALL
+            SELECT DISTINCT format('is read by %s, which sees only the rows of its own shard.',
+                coalesce(pg_describe_object('pg_class'::regclass, ev_class, 0), pg_describe_object(classid, objid, 0)))
+            FROM entries JOIN pg_depend ON refclassid = 'pg_class'::regclass AND refobjid = entries.oid
+                LEFT JOIN pg_rewrite ON classid = pg_rewrite.tableoid AND objid = pg_rewrite.oid
+            WHERE classid = 'pg_proc'::regclass OR ev_class <> entries.oid
+            UNION ALL
             SELECT format('is in the publication %I, whose subscribers see a move as inserts and deletes.', pubname)
             FROM entries JOIN pg_publication_tables ON tablename = relname AND quote_ident(schemaname)::regnamespace = relnamespace""";
-
-    /** The statements leave out the names, which may differ between shards. */
-    private static final String INDEXES = """
-            SELECT format('CREATE %sINDEX ON %s.entries%s', CASE WHEN indisunique THEN 'UNIQUE ' END, relnamespace::regnamespace,
-                substring(pg_get_indexdef(indexrelid) FROM ' USING .*'))
-            FROM pg_index JOIN pg_class ON pg_class.oid = indrelid WHERE indrelid = ?::regclass AND indisvalid AND NOT indisprimary""";
-
-    private static final String GRANTS = """
-            WITH entries AS (SELECT * FROM pg_class WHERE oid = ?::regclass)
-            SELECT format('GRANT %s ON %s TO %s', privilege_type, object, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
-            FROM (SELECT relnamespace::regnamespace || '.entries', relacl, relowner FROM entries
-                UNION ALL SELECT format('SCHEMA %I', nspname), nspacl, nspowner FROM entries JOIN pg_namespace ON pg_namespace.oid = relnamespace
-                ) AS objects (object, rights, owner), aclexplode(rights)
-            WHERE grantee <> owner AND privilege_type IN ('SELECT', 'INSERT', 'UPDATE', 'DELETE', 'USAGE')""";
-
-    /** Since PostgreSQL 16, the administrator who creates a role is a member of it with the admin option. */
-    private static final String USERS = """
-            SELECT format('GRANT %s TO %s', roleid::regrole, member::regrole) FROM pg_auth_members
-            WHERE NOT admin_option AND roleid IN (
-                SELECT grantee FROM pg_class, aclexplode(relacl) WHERE oid IN (?::regclass, 'throughline.grid'::regclass) AND grantee <> relowner)""";
 
     private MoveChecks() {}
 
@@ -82,35 +73,28 @@ final class MoveChecks {
 
     static List<String> obstacles(Session source, Session receiver) throws SQLException {
         List<String> reasons = new ArrayList<>();
-        Set<String> missing = new LinkedHashSet<>();
-        Map<String, MovedTable> twins =
-                MovedTable.allOn(receiver).stream().collect(Collectors.toMap(MovedTable::schema, table -> table));
+        Set<String> twins =
+                MovedTable.allOn(receiver).stream().map(MovedTable::schema).collect(Collectors.toSet());
         for (MovedTable table : MovedTable.allOn(source)) {
-            MovedTable twin = twins.get(table.schema());
-            reasons.addAll(about(source, table, source.texts(OBSTACLES, table.name(), ON_DELETE)));
             if (!PartitionCheck.knowsKeysOf(table)
                     || !Set.of(List.of("key"), List.of("map", "key")).contains(table.primaryKey())) {
                 reasons.add(source.shard() + ": the primary key of " + table.name()
                         + " has been changed. Undo that change.");
-            } else if (twin == null) {
+            }
+            if (!twins.contains(table.schema())) {
                 reasons.add(receiver.shard() + " lacks " + table.name()
                         + ". Migrate with a file that has its map, or drop the schema if no map uses it.");
-            } else if (!twin.columns().equals(table.columns())
-                    || !twin.primaryKey().equals(table.primaryKey())) {
-                reasons.add(table.name() + " differs. Only " + source.shard() + " has " + onlyIn(table, twin)
-                        + ", and only " + receiver.shard() + " has " + onlyIn(twin, table)
-                        + ". Give both the same columns and primary key.");
-            } else {
-                reasons.addAll(about(receiver, table, receiver.texts(OBSTACLES, table.name(), ON_INSERT | ON_DELETE)));
-                for (String query : List.of(INDEXES, GRANTS, USERS)) {
-                    missing.addAll(source.texts(query, table.name()));
-                    receiver.texts(query, table.name()).forEach(missing::remove);
-                }
+                continue;
+            }
+            // The receiver must become like the source, so a trigger on inserts is an obstacle on both.
+            for (Session session : List.of(source, receiver)) {
+                reasons.addAll(about(session, table, session.texts(OBSTACLES, table.name(), ON_INSERT | ON_DELETE)));
             }
         }
-        if (!missing.isEmpty()) {
-            reasons.add(receiver.shard() + " lacks indexes or rights that " + source.shard() + " has. Run this there: "
-                    + String.join("; ", missing) + ";");
+        Drift drift = drift(source, receiver);
+        if (!drift.isEmpty()) {
+            // A script would copy the obstacles, or collide with their remedies.
+            reasons.add(reasons.isEmpty() ? drift.report() : drift.summary());
         }
         long apart = clocksApart(source, receiver);
         if (apart > SAME_CLOCK_MILLIS) {
@@ -120,11 +104,12 @@ final class MoveChecks {
         return reasons;
     }
 
-    private static List<String> onlyIn(MovedTable table, MovedTable other) {
-        return table.columns().stream()
-                .filter(column -> !other.columns().contains(column))
-                .map(column -> column.name() + " " + column.type())
-                .toList();
+    private static Drift drift(Session source, Session receiver) throws SQLException {
+        Set<String> subjects = new HashSet<>(source.call(ShardDescription::subjects));
+        subjects.addAll(receiver.call(ShardDescription::subjects));
+        return Drift.of(
+                source.call(owner -> ShardDescription.read(source.shard(), owner, subjects)),
+                receiver.call(owner -> ShardDescription.read(receiver.shard(), owner, subjects)));
     }
 
     /** A slow answer can only make the result smaller. */

@@ -2,6 +2,7 @@ package io.throughline.admin.move;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.admin.drift.ShardDescription;
 import io.throughline.mapstore.table.SqlTerms;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record MovedTable(String schema, String name, List<String> primaryKey, List<Column> columns, String version) {
 
     private static final String ALL = """
-            SELECT nspname, format('%I.entries', nspname),
+            SELECT nspname, quote_ident(nspname) || '.entries',
                 ARRAY(SELECT attname::text FROM pg_index, unnest(indkey) WITH ORDINALITY AS part (number, place), pg_attribute
                     WHERE indrelid = entries.oid AND indisprimary AND attrelid = indrelid AND attnum = number ORDER BY place),
                 concat_ws(' ', entries.oid, relfilenode, relhasrules, relhassubclass,
@@ -28,11 +29,8 @@ record MovedTable(String schema, String name, List<String> primaryKey, List<Colu
                 ARRAY(SELECT ARRAY[quote_ident(attname), typname || CASE atttypmod WHEN -1 THEN '' ELSE '(' || atttypmod || ')' END, attgenerated::text]
                     FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
                     WHERE attrelid = entries.oid AND attnum > 0 AND NOT attisdropped ORDER BY attname)
-            FROM pg_class AS entries JOIN pg_namespace AS schema ON schema.oid = relnamespace
-            WHERE relname = 'entries' AND relkind IN ('r', 'p')
-              AND (SELECT count(*) FROM pg_attribute WHERE attrelid = entries.oid AND attname IN ('key', 'partition', 'not_before', 'attempts')) = 4
-              AND EXISTS (SELECT FROM pg_class WHERE relnamespace = schema.oid AND relname = 'flyway_schema_history')
-            ORDER BY nspname""";
+            FROM (%s) AS entries JOIN pg_namespace AS schema ON schema.oid = relnamespace
+            ORDER BY nspname""".formatted(ShardDescription.MAP_TABLES);
 
     private static final Set<String> HASHED_TYPES =
             Set.of("text", "bytea", "serialized", "int2", "int4", "int8", "_int8", "uuid", "timestamptz");

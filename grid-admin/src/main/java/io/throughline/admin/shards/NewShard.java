@@ -1,5 +1,6 @@
 package io.throughline.admin.shards;
 
+import io.throughline.admin.drift.ShardCopy;
 import io.throughline.admin.inspection.ServerCheck;
 import io.throughline.admin.setup.AdministratorSessions;
 import io.throughline.admin.setup.ServerPreparation;
@@ -19,7 +20,6 @@ import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.schema.ForeignSchemas;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.OwnTables;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.ShardIdentity;
 import io.throughline.mapstore.schema.ShardSessions;
@@ -38,10 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes a server ready to be published as a shard without partitions. Every step can be repeated. Not thread-safe. */
 public final class NewShard {
-
-    private static final String INDEXES = """
-        SELECT regexp_replace(pg_get_indexdef(indexrelid), ' INDEX ', ' INDEX IF NOT EXISTS ')
-        FROM pg_index WHERE indrelid = ?::regclass AND indisvalid AND NOT indisprimary""";
 
     private final OwnedGrid grid;
     private final ShardConfig shard;
@@ -165,7 +161,9 @@ public final class NewShard {
                 preparation == null
                         ? List.of("Create the tables on " + shard.name() + ".")
                         : preparation.plan(shard, administrator));
-        steps.add("Give " + shard.name() + " the indexes and Compact schemas that the other shards have.");
+        steps.add("Give " + shard.name()
+                + " the Compact schemas of the other shards, and the columns, constraints, triggers, indexes and grants of their tables,"
+                + " with the functions and roles that those need.");
         steps.addAll(users.steps());
         steps.add("Make " + shard.name() + " a shard without partitions. Running members connect to it at "
                 + shard.hosts() + ".");
@@ -190,12 +188,6 @@ public final class NewShard {
                         database() + " has rows in " + String.join(", ", filled) + ". A new shard must be empty.");
             }
             SchemaMigration.migrateNewShard(alone, shard, session);
-            for (GridMapConfig map : alone.createdTables()) {
-                for (String index :
-                        grid.collect("reading the indexes", owner -> Queries.column(owner, INDEXES, map.table()))) {
-                    session.run(shard.name(), index, owner -> Queries.execute(owner, index));
-                }
-            }
         }
         notes.addAll(users.copy());
         // Tables that were there before may have other formats.
@@ -205,7 +197,18 @@ public final class NewShard {
                 throw unfinished(String.join("\n  ", unfit));
             }
         }
+        notes.addAll(copyObjects());
         return notes;
+    }
+
+    private List<String> copyObjects() {
+        try (AdministratorSessions servers = AdministratorSessions.open(alone, shard, administrator);
+                Connection database =
+                        servers.logIn(servers.primary(), alone.database().name())) {
+            return new ShardCopy(grid, shard.name(), database).run();
+        } catch (SQLException e) {
+            throw unfinished("Copying what the other shards' tables have failed: " + SqlReason.of(e) + ".");
+        }
     }
 
     /** Gives the database its identity, and the grid's present routes, in which it serves nothing. */

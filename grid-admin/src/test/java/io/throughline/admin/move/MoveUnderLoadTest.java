@@ -42,7 +42,7 @@ class MoveUnderLoadTest {
     void no_call_fails_and_every_column_of_every_table_arrives(GridDatabase database) throws Exception {
         MovingGrid shards = new MovingGrid(database, MAPS);
         database.execute(ONE, "ALTER TABLE blobs.entries ADD one numeric DEFAULT 1.0, ADD two text DEFAULT 'two'");
-        database.execute(TWO, "ALTER TABLE blobs.entries ADD two text, ADD one numeric");
+        database.execute(TWO, "ALTER TABLE blobs.entries ADD two text DEFAULT 'two', ADD one numeric DEFAULT 1.0");
         GridConfig withoutTheMaps =
                 database.config(database.yaml(database.hosts()) + "maps: {kv: {value-format: text}}");
         ExecutorService threads = Executors.newCachedThreadPool();

@@ -315,12 +315,11 @@ class MoverTest {
 
     @Test
     void a_plan_names_everything_that_is_in_the_way() {
-        trap(source, "AFTER DELETE ON kv.entries", "NULL");
+        List.of(ONE, TWO).forEach(shard -> trap(shard, "AFTER DELETE ON kv.entries", "NULL"));
         assertThat(grid.mover().planDrain(source).warnings())
-                .singleElement()
-                .asString()
-                .contains("has the trigger trap");
-        removeTrap(source);
+                .hasSize(2)
+                .allMatch(warning -> warning.contains("has the trigger trap"));
+        List.of(ONE, TWO).forEach(this::removeTrap);
         trap(receiver, "BEFORE INSERT ON kv.entries FOR EACH ROW", "NULL");
         String owner = "ALTER ROLE throughline_owner IN DATABASE " + database.name();
         database.execute(source, """
@@ -332,8 +331,8 @@ class MoverTest {
             assertThatThrownBy(() -> grid.mover().planDrain(source))
                     .hasMessageContainingAll(
                             "the trigger trap, which could alter",
-                            "CREATE INDEX ON kv.entries USING btree (value)",
-                            "GRANT SELECT ON kv.entries TO pg_monitor",
+                            "lacks the index kv.by_value",
+                            "lacks the grant of SELECT ON kv.entries to pg_monitor",
                             "would cascade",
                             "clocks differ");
         } finally {

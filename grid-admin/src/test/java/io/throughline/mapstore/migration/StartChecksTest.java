@@ -68,7 +68,9 @@ class StartChecksTest {
 
         SchemaMigration.migrate(config);
         shop.execute("ALTER TABLE shop.items DISABLE TRIGGER throughline_delete");
-        assertThat(doctor(config, "triggers")).contains("ALTER TABLE \"shop\".\"items\" ENABLE ALWAYS TRIGGER");
+        String advice = doctor(config, "triggers");
+        shop.execute(advice.substring(advice.indexOf("ALTER TABLE"), advice.lastIndexOf(';')));
+        assertThat(doctor(config, "triggers")).isEmpty();
     }
 
     @Test

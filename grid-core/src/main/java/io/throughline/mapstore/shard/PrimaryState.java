@@ -22,6 +22,7 @@ record PrimaryState(
         String synchronousStandbyNames,
         String synchronousCommit,
         boolean fsync,
+        String role,
         boolean seesReceivers,
         List<Receiver> receivers,
         List<String> unlogged,
@@ -90,7 +91,7 @@ record PrimaryState(
                     Effect.NOT_TAKEN,
                     "standbys",
                     "its replication can't be seen, so writes are acknowledged without a check of who has confirmed them:"
-                            + " GRANT pg_read_all_stats TO the member's role"));
+                            + " GRANT pg_read_all_stats TO " + role));
         }
         List<Receiver> eligible = receivers.stream()
                 .filter(each -> each.inQuorum() && each.streaming())

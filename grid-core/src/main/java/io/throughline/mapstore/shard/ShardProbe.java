@@ -39,7 +39,8 @@ public final class ShardProbe {
                          FROM own LEFT JOIN pg_partition_tree(own.oid) AS part ON true
                          JOIN pg_class AS class ON class.oid = coalesce(part.relid, own.oid)
                          WHERE class.relkind = 'r' AND class.relpersistence <> 'p' ORDER BY 1),
-                   ARRAY(SELECT oid::regclass::text FROM own WHERE row_security_active(oid) ORDER BY 1)""";
+                   ARRAY(SELECT oid::regclass::text FROM own WHERE row_security_active(oid) ORDER BY 1),
+                   quote_ident(current_user)""";
 
     private ShardProbe() {}
 
@@ -104,6 +105,7 @@ public final class ShardProbe {
                         row.getString(2),
                         row.getString(3),
                         row.getBoolean(4),
+                        row.getString(8),
                         row.getBoolean(5),
                         receivers,
                         List.of((String[]) row.getArray(6).getArray()),

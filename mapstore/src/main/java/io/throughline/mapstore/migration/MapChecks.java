@@ -5,6 +5,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.UserTables;
+import io.throughline.mapstore.table.ChangeNotes;
 import io.throughline.mapstore.table.TableCatalog;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,6 +24,11 @@ public record MapChecks(List<GridMapConfig> usable, Map<String, List<String>> fa
 
     private static final String OWNER =
             "SELECT pg_get_userbyid(nspowner) FROM pg_namespace WHERE nspname = 'throughline'";
+
+    private static final String ENABLE_TRIGGERS = """
+            SELECT format('ALTER TABLE %s ENABLE ALWAYS TRIGGER %I;', tgrelid::regclass, tgname)
+            FROM pg_trigger JOIN pg_proc ON pg_proc.oid = tgfoid
+            WHERE format('%s.%s', pronamespace::regnamespace, proname) = ? AND tgenabled <> 'A' ORDER BY 1""";
 
     /** Reads only the catalog. Triggers that the configuration's migration could create count as present. */
     public static MapChecks on(Connection connection, GridConfig config, String shard) throws SQLException {
@@ -67,7 +73,7 @@ public record MapChecks(List<GridMapConfig> usable, Map<String, List<String>> fa
         return TableCatalog.read(connection, map).watched()
                 ? List.of()
                 : List.of(because
-                        + "the triggers do not fire for every write. Run as the table's owner, for each trigger whose name begins with"
-                        + " throughline_: ALTER TABLE " + map.table() + " ENABLE ALWAYS TRIGGER name");
+                        + "the triggers do not fire for every write. Run as the table's owner: "
+                        + String.join(" ", Queries.column(connection, ENABLE_TRIGGERS, ChangeNotes.function(map))));
     }
 }
