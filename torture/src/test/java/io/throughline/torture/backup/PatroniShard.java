@@ -171,6 +171,8 @@ final class PatroniShard implements AutoCloseable {
         names.put("NODE_ADDRESS", "127.0.0.1");
         names.put("LISTEN_ADDRESS", "127.0.0.1");
         names.put("SHARD_HOSTS", "127.0.0.1");
+        // With these secrets, a bootstrap and a restore run allow-users too.
+        names.put("SECURE", "true");
         names.put("SECRETS_DIR", folder + "/secrets");
         names.put("BACKUP_DIR", folder + "/repository");
         names.put("PATRONI_SCOPE", "shard-1");
