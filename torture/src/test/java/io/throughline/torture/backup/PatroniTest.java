@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -121,6 +123,37 @@ class PatroniTest {
             startGrid(shard);
             assertArchivingAndNoPasswordLogged(shard);
             fetchSomeRows(shard);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void the_latest_state_is_restored_whole_although_archiving_failed_and_a_standby_is_lost() throws Exception {
+        try (PatroniShard shard = new PatroniShard()) {
+            shard.install();
+            shard.start("on");
+            shard.awaitBackup();
+            String primary = shard.primary();
+            shard.query(primary, "CREATE TABLE marks (mark text)");
+
+            shard.on(primary, "chmod -R a-w \"$BACKUP_DIR/archive\"");
+            mark(shard, "a");
+            assertThat(shard.on(primary, "if PGBACKREST_ARCHIVE_TIMEOUT=3 " + RUN + "restore latest; then exit 1; fi"))
+                    .contains("The archive lacks the newest writes");
+            shard.on(primary, "chmod -R u+w \"$BACKUP_DIR/archive\"");
+
+            String standby = shard.standbys().get(0);
+            FutureTask<String> restoring = new FutureTask<>(() -> shard.on(primary, RUN + "restore latest"));
+            new Thread(restoring).start();
+            shard.until("the folders are swapped", () -> {
+                try (Stream<Path> folders = Files.list(shard.folder().resolve(primary))) {
+                    return folders.anyMatch(folder -> folder.toString().contains("data.before-"));
+                }
+            });
+            shard.kill(standby);
+            assertThat(restoring.get()).contains("shard-1 is restored");
+            mark(shard, "b");
+            assertThat(marks(shard)).isEqualTo("ab");
         }
     }
 
