@@ -33,6 +33,13 @@ record Difference(@Nullable ShardObject wanted, @Nullable ShardObject found) {
         return removal() != null && making() != null;
     }
 
+    /** A right that the target lacks may have been revoked there on purpose, because one shard is enough to lock a user out. */
+    boolean targetMayBeRight() {
+        ShardObject.Kind kind = object().kind();
+        boolean right = kind == ShardObject.Kind.GRANT || kind == ShardObject.Kind.MEMBERSHIP;
+        return found != null || !hasStatements() || (right && object().weight() == ShardObject.Weight.SAME);
+    }
+
     /** Returns what the operator has to do beside running the statement, as an SQL comment. */
     String reminder() {
         if (found != null) {

@@ -141,8 +141,7 @@ public final class Drift {
                 hasScript()
                         ? "\n  To" + remedy()
                         : "\n  Correct what is marked (by hand) yourself. The next check then prints the SQL for the rest.");
-        // The target may be the shard that is right.
-        if (differences.stream().anyMatch(difference -> difference.found() != null || !difference.hasStatements())) {
+        if (differences.stream().anyMatch(Difference::targetMayBeRight)) {
             Drift back = of(/* model= */ target, /* target= */ model);
             if (!back.isEmpty() && back.hasScript()) {
                 report.append("\n  Or, to").append(back.remedy());

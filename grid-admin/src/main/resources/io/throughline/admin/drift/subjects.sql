@@ -66,6 +66,20 @@
     UNION
     SELECT roleid FROM groups JOIN memberships ON member = id
     WHERE id >= 16384 AND id NOT IN (SELECT grantee FROM of_grid UNION ALL SELECT relowner FROM ours)
+), members_groups (id) AS (
+    SELECT grantee FROM of_grid
+    UNION
+    SELECT roleid FROM members_groups JOIN memberships ON member = id WHERE roleid >= 16384
+), helping (id) AS (
+    -- Such a group counts if it lets the members use a table, function or schema that a trigger or a constraint needs.
+    SELECT pg_roles.oid FROM members_groups JOIN pg_roles ON pg_roles.oid = members_groups.id
+    WHERE NOT rolsuper AND EXISTS (
+        SELECT FROM reached, LATERAL (
+            SELECT coalesce(relacl, acldefault('r', relowner)) FROM pg_class WHERE catalog = tableoid AND oid = reached.id
+            UNION ALL SELECT attacl FROM pg_attribute WHERE catalog = 'pg_class'::regclass AND attrelid = reached.id AND NOT attisdropped
+            UNION ALL SELECT proacl FROM pg_proc WHERE catalog = tableoid AND oid = reached.id
+            UNION ALL SELECT nspacl FROM pg_namespace WHERE catalog = tableoid AND oid = reached.id) AS lists (rights), aclexplode(rights)
+        WHERE grantee >= 16384 AND pg_has_role(pg_roles.oid, grantee, 'USAGE'))
 )
 SELECT catalog::regclass || ' ' || identity FROM reached, pg_identify_object(catalog, id, 0)
 WHERE catalog::regclass NOT IN ('pg_attrdef', 'pg_constraint', 'pg_trigger', 'pg_policy', 'pg_rewrite')
@@ -73,7 +87,7 @@ WHERE catalog::regclass NOT IN ('pg_attrdef', 'pg_constraint', 'pg_trigger', 'pg
   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i') AND refobjid <> id)
 UNION
 SELECT 'pg_authid ' || rolname FROM pg_roles
-WHERE oid NOT IN (SELECT relowner FROM ours) AND (oid IN (SELECT id FROM entitled UNION SELECT id FROM groups) OR NOT rolsuper AND oid IN (
+WHERE oid NOT IN (SELECT relowner FROM ours) AND (oid IN (SELECT id FROM entitled UNION SELECT id FROM groups UNION SELECT id FROM helping) OR NOT rolsuper AND oid IN (
     SELECT proowner FROM reached JOIN pg_proc ON catalog = pg_proc.tableoid AND pg_proc.oid = id WHERE prosecdef))
 UNION
 SELECT 'pg_publication ' || pubname FROM pg_publication AS publication, ours

@@ -239,17 +239,29 @@ class DriftTest {
 
         run(NEW, "ALTER TABLE kv.entries SET (fillfactor = 99); REVOKE @_readers FROM @_locked");
         assertThat(doctor().level()).isEqualTo(Finding.Level.WARNING);
+        assertThat(scripts(doctor().text()))
+                .last()
+                .extracting(script -> script.group(2))
+                .asString()
+                .contains("REVOKE " + name + "_readers");
         follow(doctor().text(), 0);
         assertThat(doctor().text()).contains("the same columns");
     }
 
     @Test
     void what_only_the_operator_can_decide_stops_the_move_until_its_remedy_has_run() {
-        run(OLD, HISTORY + "CREATE INDEX by_value ON kv.entries (value)");
+        run(OLD, HISTORY + """
+                CREATE INDEX by_value ON kv.entries (value); CREATE ROLE @_unrelated ROLE @;
+                CREATE ROLE @_staff ROLE @; CREATE ROLE @_auditors ROLE @_staff; GRANT DELETE ON history TO @_auditors""");
         List<String> notes = add();
         assertThat(notes).singleElement().asString().contains("cannot move yet", "lacks the table public.history");
         assertThat(one(NEW, "SELECT 'kv.by_value'::regclass")).endsWith("by_value");
         follow(notes.get(0), 0);
+        assertThat(
+                        one(
+                                NEW,
+                                "SELECT concat(has_table_privilege('@', 'public.history', 'DELETE'), to_regrole('@_unrelated'))"))
+                .isEqualTo("t");
 
         run(NEW, """
                 CREATE TRIGGER "Early" BEFORE INSERT ON kv.entries FOR EACH ROW EXECUTE FUNCTION remember();
