@@ -381,6 +381,8 @@ class UsersCommandTest {
             assertThat(String.valueOf(Objects.requireNonNull(read).join().value()))
                     .contains("Ada");
         }
+        grid.older.execute(UsersServers.DATABASE, "GRANT SELECT (hash) ON people.staff TO oda");
+        assertThat(grid.users("add oda --read staff").expect(0).err()).contains("can read them in SQL: hash");
         grid.users("remove oda").expect(0);
         assertThat(exists("oda")).containsOnly("f");
     }

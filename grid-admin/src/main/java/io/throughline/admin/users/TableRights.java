@@ -106,6 +106,13 @@ record TableRights(Connection connection, GridMapConfig map, UserTableCatalog.Re
         return held;
     }
 
+    /** Returns the omitted columns that the role was granted one by one, as when the map still showed them. */
+    List<String> grantedOmittedColumns() throws SQLException {
+        return MapColumns.omitted(map).stream()
+                .filter(ask(READ_COLUMNS)::contains)
+                .toList();
+    }
+
     boolean hasGrants() throws SQLException {
         return !ask(ANYWHERE).isEmpty();
     }

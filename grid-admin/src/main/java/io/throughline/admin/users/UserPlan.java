@@ -140,6 +140,12 @@ final class UserPlan {
             reasons.add(wanted, !MapColumns.omitted(map).isEmpty());
         }
         change(table, reasons, List.of());
+        List<String> granted = table.grantedOmittedColumns();
+        if (!granted.isEmpty() && !reasons.privileges().contains("SELECT")) {
+            notes.accept(role + " has an earlier grant on columns that map '" + map.name()
+                    + "' omits, and can read them in SQL: " + String.join(", ", granted)
+                    + ". To take that, run 'users revoke' with --read " + map.name() + ", and add the right again.");
+        }
         for (String object : table.closedSurroundings(reasons.privileges().contains("INSERT"))) {
             statements.add("GRANT USAGE ON " + object + " TO " + role);
             comment.set(USAGE, object, true);
