@@ -5,9 +5,9 @@ public final class Sentence {
 
     private Sentence() {}
 
-    /** With an end of its own, or a full stop. */
+    /** With an end of its own, or a full stop. A semicolon ends SQL, which must run as it is printed. */
     public static String of(String text) {
         String stripped = text.strip();
-        return stripped.matches("(?s).*[.!?…]") ? stripped : stripped + ".";
+        return stripped.matches("(?s).*[.!?…;]") ? stripped : stripped + ".";
     }
 }
