@@ -244,7 +244,7 @@ def test_without_standbys_a_write_needs_only_a_flush(
 def test_an_unlogged_table_takes_no_write(map: throughline.ResilientMap, grid: GridUnderTest, key: str, shards: Shards):
     with (
         altered(grid, "ALTER TABLE kv.entries SET UNLOGGED", "ALTER TABLE kv.entries SET LOGGED"),
-        pytest.raises(throughline.RefusedError, match="NOT_REPLICATED.*SET LOGGED"),
+        pytest.raises(throughline.RefusedError, match="NOT_REPLICATED.*Make it a logged table"),
     ):
         map.put_if_absent(key, "lost")
     assert shards.value("kv", key) is None

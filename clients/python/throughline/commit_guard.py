@@ -31,7 +31,7 @@ class Obstacle(Enum):
     )
     UNLOGGED = (
         "the map's table is unlogged, so a crash or a failover would empty it",
-        "Run ALTER TABLE … SET LOGGED as the table's owner.",
+        "Make it a logged table. doctor prints the statement for that.",
     )
 
 

@@ -15,7 +15,7 @@ public enum Obstacle {
             "Start a physical standby, and list only physical standbys in synchronous_standby_names."),
     UNLOGGED(
             "the map's table is unlogged, so a crash or a failover would empty it",
-            "Run ALTER TABLE … SET LOGGED as the table's owner.");
+            "Make it a logged table. doctor prints the statement for that.");
 
     private final String what;
     private final String wayOut;

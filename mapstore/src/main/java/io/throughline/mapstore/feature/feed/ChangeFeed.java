@@ -222,7 +222,7 @@ final class ChangeFeed implements MemberShard.Task {
             report(
                     "the triggers on " + String.join(", ", unwatched)
                             + " are missing or do not fire for every write. Run grid-member migrate,"
-                            + " or as the table's owner: ALTER TABLE ... ENABLE ALWAYS TRIGGER for each trigger whose name begins with throughline_");
+                            + " or the statements that doctor prints");
         }
     }
 
