@@ -194,7 +194,7 @@ class ShardChangesTest {
             assertThat(otherProgram.isValid(60)).isTrue();
         }
         assertThatThrownBy(add(config, "two", second)::apply)
-                .hasMessageContainingAll("needs a superuser", "CREATE ROLE", "\\password");
+                .hasMessageContainingAll("needs a superuser", "CREATE ROLE", "\\password", "\"\nThen run");
 
         Administrator superuser = new Administrator(new Credentials("postgres", new Secret(first.password())), null);
         first.execute(

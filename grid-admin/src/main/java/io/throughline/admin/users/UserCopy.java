@@ -107,11 +107,12 @@ public final class UserCopy {
         }
     }
 
+    /** A sentence comes last, because psql would take a full stop after the last name for a part of it. */
     private String byHand(Set<String> missing) {
         return "Run this in psql on the new primary, as its administrator, and enter each user's present password:"
                 + missing.stream()
                         .map(user -> "\n" + creation(user) + "\n\\password " + TableShape.quoted(user))
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining("", "", "\nThen run the command again."));
     }
 
     private String creation(String role) {
