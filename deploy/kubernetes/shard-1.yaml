@@ -5,9 +5,6 @@ metadata:
   name: shard-1
   labels:
     throughline.io/shard: shard-1
-  annotations:
-    # Without a bucket, CloudNativePG would discard the WAL and report it as archived. The component backups removes this line.
-    cnpg.io/skipWalArchiving: enabled
 spec:
   instances: 3
   postgresql:

@@ -379,10 +379,10 @@ def test_no_image_is_pulled_until_a_registry_is_named() -> None:
 
 
 @pytest.mark.parametrize("name", CLUSTERS)
-def test_archive_mode_is_off_until_a_bucket_is_named(name: str) -> None:
+def test_only_a_shard_with_a_bucket_claims_an_archive(name: str) -> None:
     """CloudNativePG's archive_command succeeds without a destination, which doctor would take for an archive."""
-    assert CLUSTERS[name]["metadata"]["annotations"] == {"cnpg.io/skipWalArchiving": "enabled"}
-    assert not archiving(name)["metadata"]["annotations"]
+    assert "throughline.has_archive" not in CLUSTERS[name]["spec"]["postgresql"]["parameters"]
+    assert archiving(name)["spec"]["postgresql"]["parameters"]["throughline.has_archive"] == "on"
 
 
 @pytest.mark.parametrize("name", CLUSTERS)

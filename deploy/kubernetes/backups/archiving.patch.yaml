@@ -6,8 +6,10 @@
       isWALArchiver: true
       parameters:
         barmanObjectName: backups
-- op: remove
-  path: /metadata/annotations/cnpg.io~1skipWalArchiving
+# CloudNativePG reports WAL as archived even if it has nowhere to put it. This tells doctor and the alerts that it has.
+- op: add
+  path: /spec/postgresql/parameters/throughline.has_archive
+  value: "on"
 # If all servers of a shard are lost, the writes of this period are lost with them. CloudNativePG's default is five minutes.
 - op: add
   path: /spec/postgresql/parameters/archive_timeout

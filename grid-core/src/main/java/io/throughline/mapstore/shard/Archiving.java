@@ -25,11 +25,15 @@ public final class Archiving {
     /** PostgreSQL's manual suggests such a command to switch archiving off without a restart. */
     private static final Pattern DISCARDS = Pattern.compile("((/usr)?/bin/)?true|:|exit 0|cd \\.|(?i:rem)");
 
+    /** This command succeeds without a destination too (CloudNativePG's pkg/management/postgres/archiver), and SQL cannot see which it is. */
+    private static final String OF_CLOUDNATIVE_PG = "/controller/manager wal-archive";
+
     /** The name of a segment is a timeline and the two halves of its number. Other files, such as a backup's label, have a suffix. */
     private static final String FACTS = """
             SELECT current_setting('archive_mode') <> 'off' AS enabled,
                    current_setting('archive_library') <> '' AS has_library,
                    trim(current_setting('archive_command')) AS command,
+                   current_setting('throughline.has_archive', true) = 'on' AS has_destination,
                    coalesce(last_archived_wal, '') AS last_file,
                    last_archived_time,
                    CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END AS failed_file,
@@ -71,7 +75,11 @@ public final class Archiving {
         if (!facts.getBoolean("enabled")) {
             return "archive_mode is off";
         }
-        return DISCARDS.matcher(facts.getString("command")).matches() ? "archive_command discards the WAL" : "";
+        String command = facts.getString("command");
+        if (command.startsWith(OF_CLOUDNATIVE_PG) && !facts.getBoolean("has_destination")) {
+            return "CloudNativePG discards the WAL until a bucket is named, and the parameter throughline.has_archive does not say that one is";
+        }
+        return DISCARDS.matcher(command).matches() ? "archive_command discards the WAL" : "";
     }
 
     /** pg_receivewal, which Barman runs, archives without any setting of the primary. */

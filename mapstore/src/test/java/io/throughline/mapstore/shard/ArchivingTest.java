@@ -52,6 +52,10 @@ class ArchivingTest {
         shows(State.WORKING, "");
         command("/bin/true");
         shows(State.OFF, "discards the WAL");
+        command("/controller/manager wal-archive %p");
+        shows(State.OFF, "until a bucket is named");
+        server.execute("postgres", "ALTER DATABASE postgres SET throughline.has_archive = on");
+        shows(State.WORKING, "");
         command("");
         shows(State.FAILING, "archive_command is empty");
 
