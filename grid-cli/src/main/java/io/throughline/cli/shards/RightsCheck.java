@@ -9,6 +9,7 @@ import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.UserGroup;
+import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -69,9 +70,12 @@ public record RightsCheck(GridConfig config) {
 
     private void requireGrants(Connection primary, ShardConfig shard, Right right, GridMapConfig map)
             throws SQLException {
+        // Nobody has looked up a user's table yet, so only its name in the file is known.
+        UserTableConfig own = map.userTable();
+        String table = own == null ? map.table() : own.table();
         for (String privilege : right.privileges()) {
-            if (map.isOn(shard.name()) && !holds(primary, ON_TABLE, map.table(), privilege)) {
-                throw lacks(privilege + " on " + map.table() + ", the table of map '" + map.name() + "',", shard);
+            if (map.isOn(shard.name()) && !holds(primary, ON_TABLE, table, privilege)) {
+                throw lacks(privilege + " on " + table + ", the table of map '" + map.name() + "',", shard);
             }
         }
     }
