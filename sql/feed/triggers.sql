@@ -2,7 +2,7 @@
 -- because members do not cache absent keys. The function runs as its owner, so writers need no new rights. It prints
 -- keys with format, because a cast could run a function of the table's owner.
 CREATE OR REPLACE FUNCTION ${function}() RETURNS trigger LANGUAGE plpgsql
-SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET bytea_output = hex AS $throughline$
+SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET bytea_output = hex${settings} AS $throughline$
 DECLARE
     changed_maps text[];
     changed_keys text[];
@@ -23,9 +23,9 @@ BEGIN
     END IF;
     BEGIN
         IF TG_LEVEL = 'ROW' THEN
-            SELECT ${maps}, array_agg(format('%s', row.${key})) INTO changed_maps, changed_keys FROM (SELECT (OLD).*) AS row;
+            SELECT ${maps}, array_agg(${key}) INTO changed_maps, changed_keys FROM (SELECT (OLD).*) AS row;
         ELSIF TG_OP <> 'TRUNCATE' THEN
-            SELECT ${maps}, array_agg(format('%s', row.${key})) INTO changed_maps, changed_keys
+            SELECT ${maps}, array_agg(${key}) INTO changed_maps, changed_keys
             FROM (SELECT * FROM throughline_old LIMIT ${most_keys} + 1) AS row;
             IF changed_keys IS NULL THEN
                 RETURN NULL;

@@ -1,5 +1,6 @@
 package io.throughline.cli.local;
 
+import java.util.stream.Collectors;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape;
@@ -37,11 +38,17 @@ record SharedSettings(Map<String, String> values) {
                 TableShape shape = table.shape();
                 if (shape != null) {
                     values.put(map.setting() + ".table", shape.name());
-                    values.put("The key of " + map.setting(), shape.key().name() + " (" + word(map.keyFormat()) + ")");
+                    values.put("The key of " + map.setting(), key(map, shape));
                 }
             }
         }
         return new SharedSettings(values);
+    }
+
+    private static String key(GridMapConfig map, TableShape shape) {
+        return shape.keyColumns().stream()
+                .map(column -> column.name() + " (" + word(shape.hasCompositeKey() ? column.kind() : map.keyFormat()) + ")")
+                .collect(Collectors.joining(", "));
     }
 
     private static String word(Enum<?> value) {

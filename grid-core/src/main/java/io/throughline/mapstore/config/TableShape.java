@@ -9,10 +9,12 @@ import java.util.UUID;
  *
  * @param name the table with its schema, as it stands in SQL
  * @param view whether it is a view or a materialized view, which is only read
+ * @param key the key column, or the first of several
  * @param longestKey the most characters that the key column takes, or 0 if it has no such limit
- * @param keyFromSequence whether the key column takes its values from a sequence
+ * @param keyFromSequence whether a key column takes its values from a sequence
  * @param columns those that values have, in the table's order
  * @param ownGuardsOnly whether the role that has looked the table up is a user, which reaches the guards of keys through a view
+ * @param keyParts the key's columns, in the order of the primary key
  */
 public record TableShape(
         String name,
@@ -21,7 +23,8 @@ public record TableShape(
         int longestKey,
         boolean keyFromSequence,
         List<Column> columns,
-        boolean ownGuardsOnly) {
+        boolean ownGuardsOnly,
+        List<KeyPart> keyParts) {
 
     /** The types that Throughline tells apart. A domain has the kind of its base type, and an array has that of its elements. */
     public enum Kind {
@@ -45,6 +48,10 @@ public record TableShape(
 
         public boolean isWhole() {
             return this == SMALLINT || this == INTEGER || this == BIGINT;
+        }
+
+        public boolean canBeKeyPart() {
+            return keyFormat().isPresent() || this == DATE || this == TIMESTAMP || this == TIMESTAMPTZ;
         }
 
         /** Returns the format of the keys that a column of this kind has, if it can be a key. */
@@ -94,13 +101,30 @@ public record TableShape(
         }
     }
 
+    /** @param limit the most characters of a text, or 0 if it has no limit; for a timestamp, its digits after the second */
+    public record KeyPart(Column column, int limit) {}
+
     public TableShape {
         columns = List.copyOf(columns);
+        keyParts = List.copyOf(keyParts);
+    }
+
+    public TableShape(
+            String name, boolean view, Column key, int longestKey, boolean keyFromSequence, List<Column> columns, boolean ownGuardsOnly) {
+        this(name, view, key, longestKey, keyFromSequence, columns, ownGuardsOnly, List.of(new KeyPart(key, longestKey)));
     }
 
     public TableShape(
             String name, boolean view, Column key, int longestKey, boolean keyFromSequence, List<Column> columns) {
         this(name, view, key, longestKey, keyFromSequence, columns, false);
+    }
+
+    public boolean hasCompositeKey() {
+        return keyParts.size() > 1;
+    }
+
+    public List<Column> keyColumns() {
+        return keyParts.stream().map(KeyPart::column).toList();
     }
 
     public static String quoted(String identifier) {

@@ -13,13 +13,13 @@ public final class MapColumns {
 
     private MapColumns() {}
 
-    /** The key column is among them even if values omit it. */
+    /** The key's columns are among them even if values omit them. */
     public static List<String> shown(GridMapConfig map) {
         UserTableConfig table = map.userTable();
         TableShape shape = table == null ? null : table.shape();
         return shape == null
                 ? List.of()
-                : Stream.concat(Stream.of(shape.key()), shape.columns().stream())
+                : Stream.concat(shape.keyColumns().stream(), shape.columns().stream())
                         .map(TableShape.Column::name)
                         .distinct()
                         .toList();

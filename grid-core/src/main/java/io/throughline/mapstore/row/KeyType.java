@@ -1,5 +1,8 @@
 package io.throughline.mapstore.row;
 
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.UserTableConfig;
+import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.internal.Serialized;
 import java.sql.ResultSet;
@@ -21,7 +24,14 @@ public interface KeyType {
         };
     }
 
-    /** As {@link #of}, for a table that can also hold a {@link LongKey}. */
+    /** A map on a user's table must have been looked up for its key of several columns to be known. */
+    static KeyType of(GridMapConfig map) {
+        UserTableConfig table = map.userTable();
+        TableShape shape = table == null ? null : table.shape();
+        return shape != null && shape.hasCompositeKey() ? new CompositeKeys(shape.keyParts()) : of(map.keyFormat());
+    }
+
+    /** As {@link #of(KeyFormat)}, for a table that can also hold a {@link LongKey}. */
     static KeyType withLongKeys(KeyFormat format) {
         return format == KeyFormat.ANY ? SerializedKeys.SHORT_OR_LONG : of(format);
     }

@@ -50,11 +50,13 @@ public final class RowDocuments {
 
     private final TableShape shape;
     private final KeyType keys;
+    private final List<Column> keyColumns;
     private final Map<String, Column> byField = new LinkedHashMap<>();
 
     public RowDocuments(TableShape shape, KeyType keys) {
         this.shape = shape;
         this.keys = keys;
+        this.keyColumns = shape.keyColumns();
         shape.columns().forEach(column -> byField.put(column.field(), column));
     }
 
@@ -108,7 +110,9 @@ public final class RowDocuments {
 
     /** PostgreSQL would cut spaces off the end of a longer key, and so write another key's row. */
     private void checkLength(Key key) throws InvalidRowException {
-        if (shape.longestKey() > 0 && key.text().codePoints().count() > shape.longestKey()) {
+        if (keys instanceof CompositeKeys several) {
+            several.checkFits(key);
+        } else if (shape.longestKey() > 0 && key.text().codePoints().count() > shape.longestKey()) {
             throw new InvalidRowException(
                     ErrorCode.KEY_INVALID,
                     "the key is longer than the " + shape.longestKey() + " characters of the column "
@@ -125,12 +129,17 @@ public final class RowDocuments {
                     + (byField.size() > SHOWN_FIELDS ? " and others" : "")
                     + ". Members learn of a new column when they are restarted");
         }
-        if (column.equals(shape.key())
-                && !part.isNull()
-                && !keys.find(part.text()).equals(Optional.of(key))) {
+        int index = keyColumns.indexOf(column);
+        if (index >= 0 && !part.isNull() && !hasPart(key, index, part.text())) {
             throw invalid("the field " + RowOperation.shown(field) + " is " + RowOperation.shown(part.text())
-                    + ", and it must be the key or be left out");
+                    + ", and it must " + (shape.hasCompositeKey() ? "agree with" : "be") + " the key or be left out");
         }
+    }
+
+    private boolean hasPart(Key key, int index, String text) {
+        return keys instanceof CompositeKeys several
+                ? several.hasPart(key, index, text)
+                : keys.find(text).equals(Optional.of(key));
     }
 
     private static void checkSpelling(Column column, JsonPart part) throws InvalidRowException {

@@ -38,10 +38,11 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
 
     /**
      * @param declared the type as the table declares it
-     * @param length the most characters of a varchar, or 0
+     * @param length the most characters of a varchar, the digits after the second of a timestamp, or 0
      * @param computed whether PostgreSQL refuses a value for the column
      * @param unique whether an index keeps this column alone unique at all times
-     * @param primary whether the column is part of the primary key
+     * @param primary the column's place in the primary key, counted from 1, or 0
+     * @param deferrable whether the primary key is
      * @param canCollide whether the column is part of a unique index or of an exclusion constraint
      */
     record Attribute(
@@ -55,7 +56,8 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             boolean fromSequence,
             boolean deterministic,
             boolean unique,
-            boolean primary,
+            int primary,
+            boolean deferrable,
             boolean canCollide,
             BaseType type) {}
 
@@ -86,14 +88,17 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                 WHERE typtype = 'd' OR (typcategory = 'A' AND typstorage <> 'p' AND NOT in_array))
             SELECT DISTINCT ON (attnum) attname, format_type(atttypid, atttypmod),
                 CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END, in_array,
-                CASE WHEN typname = 'varchar' THEN greatest(modifier - 4, 0) END, attnotnull, attgenerated <> '' OR attidentity = 'a',
+                CASE WHEN typname = 'varchar' THEN greatest(modifier - 4, 0)
+                     WHEN typname IN ('timestamp', 'timestamptz') THEN coalesce(nullif(modifier, -1), 6) END,
+                attnotnull, attgenerated <> '' OR attidentity = 'a',
                 attidentity <> '' OR EXISTS (SELECT FROM %s WHERE adrelid = attrelid AND adnum = attnum),
                 coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true),
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
                     AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum),
-                EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)),
+                (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p'),
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey)),
-                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e'
+                (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e',
+                EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND condeferrable)
             FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
             ORDER BY attnum, depth DESC""".formatted(SEQUENCES);
 
@@ -181,7 +186,8 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                             row.getBoolean(8),
                             row.getBoolean(9),
                             row.getBoolean(10),
-                            row.getBoolean(11),
+                            row.getInt(11),
+ row.getBoolean(16),
                             row.getBoolean(12),
                             new BaseType(
                                     row.getString(13), (asText ? "_" : "") + row.getString(14), row.getBoolean(15))));

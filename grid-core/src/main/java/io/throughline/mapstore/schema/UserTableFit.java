@@ -1,5 +1,7 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.config.TableShape.KeyPart;
+import java.util.Comparator;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.ReadFrom;
@@ -37,26 +39,32 @@ final class UserTableFit {
     Optional<TableShape> shape() {
         checkRelation();
         settings.columns().keySet().stream().sorted().forEach(this::attribute);
-        Optional<Attribute> key = key();
-        key.ifPresent(this::checkKey);
+        List<Attribute> key = key();
+        key.forEach(part -> checkKey(part, key.size() > 1));
         List<Column> columns = attributes.stream()
                 .filter(attribute -> !settings.ruleOf(attribute.name()).omit())
-                .map(attribute -> column(attribute, key.equals(Optional.of(attribute))))
+                .map(attribute -> column(attribute, key.contains(attribute)))
                 .toList();
         Set<String> fields = new HashSet<>();
         columns.stream()
                 .filter(column -> !fields.add(column.field()))
                 .forEach(column -> faults.add(
                         "would give two columns the field '" + column.field() + "'. Rename one of them under columns"));
-        return key.filter(found -> faults.isEmpty())
-                .map(found -> new TableShape(
-                        relation.name(),
-                        relation.isView(),
-                        column(found, true),
-                        found.length(),
-                        found.fromSequence(),
-                        columns,
-                        relation.ownGuardsOnly()));
+        if (!faults.isEmpty()) {
+            return Optional.empty();
+        }
+        List<KeyPart> parts = key.stream()
+                .map(part -> new KeyPart(column(part, true), part.length()))
+                .toList();
+        return Optional.of(new TableShape(
+                relation.name(),
+                relation.isView(),
+                parts.get(0).column(),
+                parts.get(0).limit(),
+                key.stream().anyMatch(Attribute::fromSequence),
+                columns,
+                relation.ownGuardsOnly(),
+                parts));
     }
 
     /** Returns sentences whose subject is the table, each with the way out. */
@@ -112,32 +120,36 @@ final class UserTableFit {
         return attributes.stream().map(Attribute::name).collect(Collectors.joining(", "));
     }
 
-    private Optional<Attribute> key() {
+    private List<Attribute> key() {
         if (settings.keyColumn() != null) {
-            return attribute(settings.keyColumn());
+            return attribute(settings.keyColumn()).stream().toList();
         }
-        List<Attribute> primary = attributes.stream().filter(Attribute::primary).toList();
+        List<Attribute> primary = attributes.stream()
+                .filter(attribute -> attribute.primary() > 0)
+                .sorted(Comparator.comparing(Attribute::primary))
+                .toList();
         refuseIf(primary.isEmpty(), "has no primary key. Name a unique column with key-column");
         refuseIf(
-                primary.size() > 1,
-                "has a primary key of several columns (" + names(primary)
-                        + "), which is not supported. Name one unique column with key-column");
-        return primary.size() == 1 ? Optional.of(primary.get(0)) : Optional.empty();
+                primary.size() > 1 && primary.get(0).deferrable(),
+                "has a deferrable primary key, so a key can occur twice for a while. Create it again without DEFERRABLE,"
+                        + " or name a unique column with key-column");
+        return primary;
     }
 
-    private void checkKey(Attribute key) {
+    private void checkKey(Attribute key, boolean ofSeveral) {
         String column = "has the key column '" + key.name() + "'";
         refuseIf(
-                key.array() || key.kind().keyFormat().isEmpty(),
+                key.array() || (ofSeveral ? !key.kind().canBeKeyPart() : key.kind().keyFormat().isEmpty()),
                 column + " of type " + key.declared()
-                        + ". A key must be smallint, integer, bigint, uuid, text or varchar. With a type such as citext, char(n) or numeric,"
-                        + " two keys of the map could be one row. Name another column with key-column");
+                        + ". A key must be smallint, integer, bigint, uuid, text or varchar"
+                        + (ofSeveral ? ", a date or a timestamp" : "")
+                        + ". With a type such as citext, char(n) or numeric, two keys of the map could be one row. Name another column with key-column");
         refuseIf(
                 !key.deterministic(),
                 column + " with a nondeterministic collation, so two keys of the map could be one row."
                         + " Name another column with key-column");
         refuseIf(
-                !key.unique() && !relation.isView(),
+                !ofSeveral && !key.unique() && !relation.isView(),
                 column + " without a unique index on it alone that is neither partial nor deferrable."
                         + " Run CREATE UNIQUE INDEX ON " + relation.name() + " (" + TableShape.quoted(key.name())
                         + "), or name another column with key-column");

@@ -1,5 +1,7 @@
 package io.throughline.mapstore.table;
 
+import io.throughline.mapstore.config.TableShape.Column;
+import java.util.List;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UserTableConfig;
 import java.nio.charset.StandardCharsets;
@@ -29,9 +31,27 @@ public final class ChangeNotes {
         return "throughline.note_change_" + hash.toString().replace("-", "");
     }
 
-    /** Returns the key column as it stands in SQL. */
+    /** Returns the key's columns as they stand in SQL. */
     public static String keyColumn(GridMapConfig map) {
+        return String.join(", ", keyColumns(map));
+    }
+
+    /** Returns SQL for the note of the key of {@code row}. Members give a key of several columns its right spelling. */
+    public static String printedKey(GridMapConfig map) {
+        List<String> parts =
+                keyColumns(map).stream().map(column -> "format('%s', row." + column + ")").toList();
+        return parts.size() == 1 ? parts.get(0) : "jsonb_build_array(" + String.join(", ", parts) + ")::text";
+    }
+
+    /** Returns the settings that {@link #printedKey} needs, because a key of several columns may have dates. */
+    public static String settings(GridMapConfig map) {
+        return keyColumns(map).size() == 1 ? "" : " SET DateStyle = ISO SET TimeZone = 'UTC'";
+    }
+
+    private static List<String> keyColumns(GridMapConfig map) {
         UserTableConfig table = map.userTable();
-        return table == null ? "key" : table.knownShape().key().quotedName();
+        return table == null
+                ? List.of("key")
+                : table.knownShape().keyColumns().stream().map(Column::quotedName).toList();
     }
 }

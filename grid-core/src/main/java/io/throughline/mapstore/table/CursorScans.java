@@ -25,8 +25,13 @@ public record CursorScans(Table table, Queries queries, int pieceBytes) implemen
         /** Returns the FROM and WHERE clauses that find all entries. */
         Sql entries();
 
-        /** Returns the key's column. */
+        /** Returns the key's columns, for an ORDER BY. */
         String key();
+
+        /** Returns the condition that a row comes after the key that is its one parameter. */
+        default String isAfterKey() {
+            return key() + " > ?";
+        }
 
         default Queries within(Set<Integer> partitions) {
             throw new UnsupportedOperationException("this table does not store partitions");
@@ -75,7 +80,7 @@ public record CursorScans(Table table, Queries queries, int pieceBytes) implemen
         do {
             Sql sql = last == null
                     ? select.between("", order)
-                    : select.between("", " AND " + queries.key() + " > ?" + order)
+                    : select.between("", " AND " + queries.isAfterKey() + order)
                             .with(table.keyType(), last);
             Progress progress = read(connection, selection, sql.with(expected), rows);
             last = progress.found() == expected && !progress.stopped() ? progress.last() : null;

@@ -41,6 +41,8 @@ class UserTablesTest {
                 CREATE TABLE part PARTITION OF whole DEFAULT;
                 CREATE TABLE keyless (id integer);
                 CREATE TABLE pairs (a integer, b integer, PRIMARY KEY (a, b));
+                CREATE TABLE deferred (a integer, b integer, PRIMARY KEY (a, b) DEFERRABLE);
+                CREATE TABLE priced (a integer, b numeric, PRIMARY KEY (a, b));
                 CREATE TABLE guarded (id integer PRIMARY KEY);
                 ALTER TABLE guarded ENABLE ROW LEVEL SECURITY;
                 CREATE UNLOGGED TABLE fleeting (id integer PRIMARY KEY);
@@ -78,7 +80,8 @@ class UserTablesTest {
             table: shop.good, key-column: blind           | nondeterministic collation
             table: shop.mails                             | citext. A key must be
             table: shop.keyless                           | has no primary key
-            table: shop.pairs                             | several columns (a, b)
+            table: shop.deferred                          | has a deferrable primary key
+            table: shop.priced                            | 'b' of type numeric. A key must be
             table: shop.pairs, key-column: a              | without a unique index
             table: shop.guarded                           | has row-level security
             table: shop.fleeting                          | SET LOGGED
@@ -93,7 +96,7 @@ class UserTablesTest {
             table: shop.readable                          | GRANT INSERT, UPDATE, DELETE ON "shop"."readable" TO throughline;
             table: closed.secrets                         | GRANT USAGE ON SCHEMA closed TO throughline; GRANT SELECT, INSERT
             table: closed.secrets                         | GRANT USAGE ON SEQUENCE closed.secrets_number_seq TO throughline
-            table: shop.good, key-column: 'a,b'           | a key of several columns is not supported
+            table: shop.good, key-column: 'a,b'           | Leave it out to use a primary key of several columns
             table: shop.good, key-format: long            | the key column's type decides it
             table: shop.good, schema: x                   | write the schema there
             table: shop.good, entry-ttl: row              | set entry-ttl: memory
@@ -109,6 +112,7 @@ class UserTablesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             table: SHOP.Good                       | "shop"."good"     | LONG
             table: shop.good, key-column: other    | "shop"."good"     | UUID
+            table: shop.pairs                      | "shop"."pairs"    | TEXT
             table: shop.Capitals                   | "shop"."Capitals" | INTEGER
             table: 'shop."Capitals"'               | "shop"."Capitals" | INTEGER
             table: shop.readable, read-only: true  | "shop"."readable" | INTEGER

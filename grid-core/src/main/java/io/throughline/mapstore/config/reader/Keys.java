@@ -357,7 +357,7 @@ final class Keys {
             null,
             Form.of(
                     "[^,\\x00-\\x1f]{1,63}",
-                    "the name of one column, because a key of several columns is not supported"),
+                    "the name of one column. Leave it out to use a primary key of several columns"),
             "With `table`: the column of the keys. The default is the primary key."));
     static final Text TABLE_SHARD = MAP.add(new Text(
             "shard",

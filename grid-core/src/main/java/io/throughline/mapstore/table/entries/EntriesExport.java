@@ -77,6 +77,12 @@ public record EntriesExport(EntriesLayout layout) implements Table.Export {
     public void read(Connection connection, Table.Range range, EntryConsumer entries)
             throws SQLException, InterruptedException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
+        read(connection, bound(postgres, ">", range.after()) + bound(postgres, "<=", range.to()) + " ORDER BY key", entries);
+    }
+
+    /** @param rest what follows the query's first condition */
+    public void read(Connection connection, String rest, EntryConsumer entries) throws SQLException, InterruptedException {
+        PGConnection postgres = connection.unwrap(PGConnection.class);
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
             // One statement exports the whole range. The socket's timeout still notices a silent server.
@@ -85,9 +91,7 @@ public record EntriesExport(EntriesLayout layout) implements Table.Export {
         }
         String sql = layout.fill(COPY)
                 + (layout.map() == null ? "" : " AND map = '" + postgres.escapeLiteral(layout.map()) + "'")
-                + bound(postgres, ">", range.after())
-                + bound(postgres, "<=", range.to())
-                + " ORDER BY key) TO STDOUT (FORMAT binary)";
+                + rest + ") TO STDOUT (FORMAT binary)";
         try {
             readRows(new DataInputStream(new PGCopyInputStream(postgres, sql)), entries);
         } catch (IOException e) {

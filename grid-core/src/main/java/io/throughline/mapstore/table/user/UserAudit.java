@@ -1,5 +1,6 @@
 package io.throughline.mapstore.table.user;
 
+import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.table.AuditedRow;
@@ -31,13 +32,13 @@ record UserAudit(Table table, UserLayout layout, boolean withBeginning, ToIntFun
         return read(
                 connection,
                 within(new Range(after, null))
-                        .between(columns(), " ORDER BY " + layout.key() + " LIMIT ?")
+                        .between("SELECT " + columns(), " ORDER BY " + layout.key().order() + " LIMIT ?")
                         .with(limit));
     }
 
     @Override
     public List<AuditedRow> rows(Connection connection, Range range) throws SQLException {
-        return read(connection, within(range).between(columns(), ""));
+        return read(connection, within(range).between("SELECT " + columns(), ""));
     }
 
     @Override
@@ -57,31 +58,32 @@ record UserAudit(Table table, UserLayout layout, boolean withBeginning, ToIntFun
         List<Key> possible = keys.stream()
                 .flatMap(key -> layout.keyType().find(key).stream())
                 .toList();
-        Sql sql = Sql.of(columns() + layout.entries() + " AND " + layout.hasKeys())
+        Sql sql = Sql.of(layout.forKeys(columns(), ""))
                 .withArray(layout.keyType(), possible);
         read(connection, sql).forEach(row -> found.put(row.key(), row));
         return found;
     }
 
     private String columns() {
-        return "SELECT " + layout.readKey() + ", " + layout.document() + ", " + signature();
+        return layout.readKey() + ", " + layout.document() + ", " + signature();
     }
 
     /** With the writer's transaction in it, the signature also changes if a row gets an earlier value back. */
     private String signature() {
         return "hashtextextended(concat_ws('/', " + (layout.shape().view() ? "" : "target.xmin, ") + layout.document()
-                + ", " + layout.key() + ") COLLATE \"C\", 0)";
+                + ", " + layout.key().sent() + ") COLLATE \"C\", 0)";
     }
 
+    /** A bound was printed from a row, so it is taken as it is, even if no entry can have it as its key. */
     private Sql within(Range range) {
         Sql sql = Sql.of(layout.entries()
-                + (range.after() == null ? "" : " AND " + layout.key() + " > ?")
-                + (range.to() == null ? "" : " AND " + layout.key() + " <= ?"));
+                + (range.after() == null ? "" : " AND " + layout.key().value() + " > " + layout.key().bound("?"))
+                + (range.to() == null ? "" : " AND " + layout.key().value() + " <= " + layout.key().bound("?")));
         Stream.of(range.after(), range.to())
                 .filter(Objects::nonNull)
                 .forEach(bound -> sql.with(
                         layout.keyType(),
-                        layout.keyType().fromColumn(layout.keyType().parse(bound))));
+                        layout.keyType().fromColumn(KeyType.of(table.config().keyFormat()).parse(bound))));
         return sql;
     }
 

@@ -38,10 +38,9 @@ final class UserBatches implements Table.Batches, ComputedRows {
         this.statements = statements;
         this.conditions = new UserConditions(layout, statements);
         this.readBack = "SELECT key, written, CASE WHEN octet_length(document) <= " + maxValueBytes
-                + " THEN document END FROM (SELECT "
-                + layout.readKey() + " AS key, " + UserStatements.WRITTEN + " AS written, " + layout.document()
-                + " AS document FROM "
-                + layout.table() + " WHERE " + layout.hasKeys() + " OFFSET 0) AS found";
+                + " THEN document END FROM ("
+                + layout.forKeys(layout.readKey() + " AS key, " + UserStatements.WRITTEN + " AS written, " + layout.document() + " AS document", "")
+                + " OFFSET 0) AS found";
     }
 
     @Override

@@ -62,14 +62,14 @@ record UserConditions(UserLayout layout, UserStatements statements) {
                 SELECT set_config('throughline.changed', (%s || ARRAY(
                     SELECT batch.key::text FROM unnest(%s, %s) AS batch (key, expected)
                     WHERE %s AND batch.expected <> coalesce(
-                        (SELECT %s FROM %s WHERE %s = batch.key FOR NO KEY UPDATE OF target), %s)))::text, true)""".formatted(
+                        (SELECT %s FROM %s WHERE %s FOR NO KEY UPDATE OF target), %s)))::text, true)""".formatted(
                         CHANGED,
                         keys,
                         expected,
                         SqlTerms.MAY_WRITE,
                         Fingerprint.inSql("convert_to(" + layout.document() + ", 'UTF8')"),
                         layout.table(),
-                        layout.key(),
+                        layout.key().is("batch.key"),
                         Fingerprint.ABSENT);
     }
 

@@ -93,13 +93,13 @@ record UserDirectWrites(UserLayout layout, UserStatements statements) implements
     private String outcome(UserStatements.Arrays arrays) {
         return """
                 SELECT batch.id = ANY (coalesce(row.attempts, '{}')), coalesce(row.not_before, 0),
-                    (SELECT %s FROM %s WHERE %s = batch.key), row.attempts, %s
+                    (SELECT %s FROM %s WHERE %s), row.attempts, %s
                 FROM unnest(%s, %s) WITH ORDINALITY AS batch (key, id, number)
                 LEFT JOIN LATERAL (SELECT * FROM %s AS row WHERE %s OFFSET 0) AS row ON true
                 ORDER BY batch.number""".formatted(
                         layout.document(),
                         layout.table(),
-                        layout.key(),
+                        layout.key().is("batch.key"),
                         SqlTerms.NOW,
                         arrays.keys(),
                         arrays.ids(),

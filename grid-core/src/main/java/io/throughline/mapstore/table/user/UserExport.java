@@ -1,5 +1,7 @@
 package io.throughline.mapstore.table.user;
 
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
@@ -21,16 +23,25 @@ record UserExport(UserLayout layout, ValueType valueType) implements Table.Expor
                 connection,
                 layout.keyType(),
                 Sql.of("SELECT " + layout.readKey() + " FROM " + layout.table() + EntriesExport.sample(estimatedRows)
-                        + " WHERE " + layout.key() + " IS NOT NULL ORDER BY " + layout.key()));
+                        + " WHERE " + layout.hasKey() + " ORDER BY " + layout.key().order()));
     }
 
     @Override
     public void read(Connection connection, Table.Range range, EntryConsumer entries)
             throws SQLException, InterruptedException {
-        // Without an order of its own, the subquery would be read whole and then sorted.
+        PGConnection postgres = connection.unwrap(PGConnection.class);
+        // The subquery has the bounds and the order, because no index has the key in the form in which it is read.
         String rows = "(SELECT " + layout.readKey() + " AS key, " + layout.document() + " AS value" + layout.entries()
-                + " ORDER BY 1) AS entries";
+                + bound(postgres, " > ", range.after()) + bound(postgres, " <= ", range.to())
+                + " ORDER BY " + layout.key().order() + ") AS entries";
         new EntriesExport(new EntriesLayout(rows, layout.keyType(), valueType, null, false, false))
-                .read(connection, range, entries);
+                .read(connection, "", entries);
+    }
+
+    /** COPY takes no parameters, so the key is an escaped literal. */
+    private String bound(PGConnection postgres, String operator, @Nullable String key) throws SQLException {
+        return key == null
+                ? ""
+                : " AND " + layout.key().value() + operator + layout.key().bound("'" + postgres.escapeLiteral(key) + "'");
     }
 }

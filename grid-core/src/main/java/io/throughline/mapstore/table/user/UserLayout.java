@@ -19,8 +19,8 @@ record UserLayout(TableShape shape, KeyType keyType) {
         return shape.name() + " AS target";
     }
 
-    String key() {
-        return TargetColumns.column(shape.key());
+    KeySql key() {
+        return shape.hasCompositeKey() ? new SeveralColumns(shape.keyColumns()) : new OneColumn(TargetColumns.column(shape.key()));
     }
 
     /** Returns the SQL type in which keys are sent and read. It differs from the column's for a domain, varchar and smallint. */
@@ -29,17 +29,26 @@ record UserLayout(TableShape shape, KeyType keyType) {
     }
 
     String readKey() {
-        return key() + "::" + keyParameter();
+        return key().sent() + "::" + keyParameter();
     }
 
-    /** Returns the condition for a list of keys, which is its one parameter. */
-    String hasKeys() {
-        return key() + " = ANY (?::" + keyParameter() + "[])";
+    /**
+     * Returns a query for a list of keys, which is its first parameter.
+     *
+     * @param further empty, or further conditions that begin with AND
+     */
+    String forKeys(String columns, String further) {
+        return key().forKeys("SELECT " + columns + " FROM " + table(), "?::" + keyParameter() + "[]", further);
     }
 
-    /** Returns the FROM and WHERE clauses for all entries. A column with a unique index may hold nulls. */
+    /** A column with a unique index may hold nulls. */
+    String hasKey() {
+        return TargetColumns.column(shape.key()) + " IS NOT NULL";
+    }
+
+    /** Returns the FROM and WHERE clauses for all entries. */
     String entries() {
-        return " FROM " + table() + " WHERE " + key() + " IS NOT NULL";
+        return " FROM " + table() + " WHERE " + hasKey();
     }
 
     /** Returns the row as the text of a JSON document. */

@@ -10,13 +10,13 @@ record UserLocks(UserLayout layout) implements Table.Locks {
 
     @Override
     public Sql locker(Key key) {
-        return Sql.of("SELECT target.xmax::text FROM " + layout.table() + " WHERE " + layout.hasKeys())
+        return Sql.of(layout.forKeys("target.xmax::text", ""))
                 .withArray(layout.keyType(), List.of(key));
     }
 
     @Override
     public Sql rows(List<Key> keys) {
-        return Sql.of("SELECT " + layout.readKey() + " FROM " + layout.table() + " WHERE " + layout.hasKeys())
+        return Sql.of(layout.forKeys(layout.readKey(), ""))
                 .withArray(layout.keyType(), keys);
     }
 }

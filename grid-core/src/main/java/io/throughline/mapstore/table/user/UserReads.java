@@ -14,11 +14,15 @@ final class UserReads implements Table.Reads {
 
     private final KeyType keyType;
     private final String values;
+    private final String older;
+    private final String olderAndFresh;
 
     UserReads(UserLayout layout) {
         this.keyType = layout.keyType();
-        this.values = "SELECT " + layout.readKey() + " AS key, " + layout.document() + " AS value FROM "
-                + layout.table() + " WHERE " + layout.hasKeys();
+        String columns = layout.readKey() + " AS key, " + layout.document() + " AS value";
+        this.values = layout.forKeys(columns, "");
+        this.older = layout.forKeys(columns, OLDER);
+        this.olderAndFresh = layout.forKeys(columns, OLDER + " AND " + SqlTerms.FRESH);
     }
 
     @Override
@@ -33,7 +37,7 @@ final class UserReads implements Table.Reads {
 
     @Override
     public Sql valuesOnStandby(List<Key> keys, String oldest) {
-        return values(keys).between("", OLDER + " AND " + SqlTerms.FRESH).with(oldest);
+        return Sql.of(olderAndFresh).withArray(keyType, keys).with(oldest);
     }
 
     @Override
@@ -43,7 +47,7 @@ final class UserReads implements Table.Reads {
 
     @Override
     public Sql withSizesOnStandby(List<Key> keys, String oldest) {
-        return withSizes(values(keys).between("", OLDER).with(oldest));
+        return withSizes(Sql.of(older).withArray(keyType, keys).with(oldest));
     }
 
     /** {@code OFFSET 0} keeps PostgreSQL from making each document twice. */

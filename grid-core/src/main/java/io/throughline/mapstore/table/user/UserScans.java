@@ -23,7 +23,12 @@ record UserScans(UserLayout layout, List<JsonIndex> filtered) implements CursorS
 
     @Override
     public String key() {
-        return layout.key();
+        return layout.key().order();
+    }
+
+    @Override
+    public String isAfterKey() {
+        return layout.key().value() + " > " + layout.key().bound("?");
     }
 
     @Override
@@ -32,7 +37,7 @@ record UserScans(UserLayout layout, List<JsonIndex> filtered) implements CursorS
         String all = selection.withValues()
                 ? select + "octet_length(made.document), CASE WHEN octet_length(made.document) <= " + largest
                         + " THEN made.document END FROM " + layout.table() + ", LATERAL (SELECT " + layout.document()
-                        + " AS document OFFSET 0) AS made WHERE " + key() + " IS NOT NULL"
+                        + " AS document OFFSET 0) AS made WHERE " + layout.hasKey()
                 : select + "pg_column_size(target.*)" + layout.entries();
         return selection
                 .filter()

@@ -65,20 +65,18 @@ final class UserStatements {
     }
 
     /**
-     * ON CONFLICT would refuse an existing row if the value lacks a NOT NULL column, and would use up a value of each sequence. Without
-     * the second condition on the key, a plan that was made for an empty table reads its whole index.
+     * ON CONFLICT would refuse an existing row if the value lacks a NOT NULL column, and would use up a value of each sequence.
      */
     String merge(Arrays arrays, List<Column> columns, String condition) {
         return "MERGE INTO " + layout.table() + " USING " + source(arrays, condition)
-                + "\nON " + layout.key() + " = source.key AND " + layout.key() + " = ANY (" + arrays.keys() + ")"
+                + "\nON " + layout.key().joinsSource(arrays)
                 + "\nWHEN MATCHED THEN " + (columns.isEmpty() ? "DO NOTHING" : "UPDATE " + assignments(columns))
                 + "\nWHEN NOT MATCHED THEN INSERT " + names(columns) + " VALUES (" + values(columns) + ")";
     }
 
     String delete(Arrays arrays, String condition) {
-        return "DELETE FROM " + layout.table() + " WHERE " + layout.key()
-                + " = ANY (ARRAY(SELECT batch.key FROM unnest(" + arrays.keys() + ") AS batch (key) WHERE " + condition
-                + "))";
+        return "DELETE FROM " + layout.table() + " "
+                + layout.key().amongKeys("SELECT batch.key FROM unnest(" + arrays.keys() + ") AS batch (key) WHERE " + condition);
     }
 
     /** Fails if the key has a row. */
@@ -90,20 +88,18 @@ final class UserStatements {
     /** Returns the key if the row was inserted. */
     String insertIfAbsent(Arrays arrays, List<Column> columns) {
         return insert(arrays, columns, admitted())
-                + "\nWHERE NOT EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key()
-                + " = source.key OFFSET 0)"
-                + "\nON CONFLICT (" + layout.shape().key().quotedName() + ") DO NOTHING RETURNING " + layout.key()
+                + "\nWHERE NOT EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key().is("source.key") + " OFFSET 0)"
+                + "\nON CONFLICT (" + quoted(layout.shape().keyColumns().stream()) + ") DO NOTHING RETURNING " + layout.key().sent()
                 + " AS key";
     }
 
     /** Returns the key if the row was the document that is the last parameter. */
     String replace(Arrays arrays, List<Column> columns) {
-        String matching = source(arrays, admitted()) + "\nWHERE " + layout.key() + " = source.key AND " + layout.key()
-                + " = ANY (" + arrays.keys() + ") AND " + layout.document() + " = ?";
+        String matching = source(arrays, admitted()) + "\nWHERE " + layout.key().joinsSource(arrays) + " AND " + layout.document() + " = ?";
         return columns.isEmpty()
                 ? "SELECT source.key FROM " + layout.table() + ", " + matching
                 : "UPDATE " + layout.table() + " " + assignments(columns) + " FROM " + matching + " RETURNING "
-                        + layout.key() + " AS key";
+                        + layout.key().sent() + " AS key";
     }
 
     /** {@code OFFSET 0} keeps PostgreSQL from parsing a document once for each column. */
@@ -123,14 +119,16 @@ final class UserStatements {
     }
 
     private String names(List<Column> columns) {
-        return Stream.concat(Stream.of(layout.shape().key()), columns.stream())
-                .map(Column::quotedName)
-                .collect(Collectors.joining(", ", "(", ") OVERRIDING SYSTEM VALUE"));
+        return "(" + quoted(Stream.concat(layout.shape().keyColumns().stream(), columns.stream())) + ") OVERRIDING SYSTEM VALUE";
+    }
+
+    private static String quoted(Stream<Column> columns) {
+        return columns.map(Column::quotedName).collect(Collectors.joining(", "));
     }
 
     private String values(List<Column> columns) {
         String key = insertsKeys ? "source.key" : "throughline.refuse_new_key(source.key)";
-        return Stream.concat(Stream.of(key), columns.stream().map(UserStatements::newValue))
+        return Stream.concat(layout.key().columnsOf(key).stream(), columns.stream().map(UserStatements::newValue))
                 .collect(Collectors.joining(", "));
     }
 
@@ -215,7 +213,7 @@ final class UserStatements {
 
     /** @param further empty, or a further condition on the row of {@code batch.key} that begins with AND */
     String hasRow(String further) {
-        return "EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key() + " = batch.key" + further
+        return "EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key().is("batch.key") + further
                 + " OFFSET 0)";
     }
 }

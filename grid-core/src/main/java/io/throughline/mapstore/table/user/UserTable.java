@@ -45,7 +45,7 @@ public final class UserTable implements Table {
         UserTableConfig settings = Objects.requireNonNull(config.userTable());
         TableShape shape = settings.knownShape();
         this.config = config;
-        this.layout = new UserLayout(shape, KeyType.of(config.keyFormat()));
+        this.layout = new UserLayout(shape, KeyType.of(config));
         this.statements = new UserStatements(layout, settings.allowInserts() || !shape.keyFromSequence());
         this.batches = new UserBatches(layout, statements, config.maxValueBytes());
         this.reads = new UserReads(layout);
