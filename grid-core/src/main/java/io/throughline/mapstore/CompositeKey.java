@@ -18,7 +18,8 @@ public final class CompositeKey {
      */
     public static String of(Object... parts) {
         if (parts.length < 2) {
-            throw new IllegalArgumentException("Such a key has at least two parts. A key of one column is that column's value.");
+            throw new IllegalArgumentException(
+                    "Such a key has at least two parts. A key of one column is that column's value.");
         }
         return KeyParts.joined(Arrays.stream(parts).map(KeyParts::spelling).toList());
     }

@@ -1,6 +1,5 @@
 package io.throughline.cli.local;
 
-import java.util.stream.Collectors;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The settings on which all running members must agree. If one of them changed in a rolling restart, the members would form two
@@ -47,7 +47,8 @@ record SharedSettings(Map<String, String> values) {
 
     private static String key(GridMapConfig map, TableShape shape) {
         return shape.keyColumns().stream()
-                .map(column -> column.name() + " (" + word(shape.hasCompositeKey() ? column.kind() : map.keyFormat()) + ")")
+                .map(column ->
+                        column.name() + " (" + word(shape.hasCompositeKey() ? column.kind() : map.keyFormat()) + ")")
                 .collect(Collectors.joining(", "));
     }
 

@@ -94,7 +94,9 @@ public record GridMapConfig(
                 readFrom,
                 refreshAhead,
                 initialLoad,
-                shape.hasCompositeKey() ? KeyFormat.TEXT : shape.key().kind().keyFormat().orElseThrow(),
+                shape.hasCompositeKey()
+                        ? KeyFormat.TEXT
+                        : shape.key().kind().keyFormat().orElseThrow(),
                 pattern,
                 wholeMapCalls,
                 entryTtl,

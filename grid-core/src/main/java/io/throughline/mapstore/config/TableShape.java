@@ -110,8 +110,22 @@ public record TableShape(
     }
 
     public TableShape(
-            String name, boolean view, Column key, int longestKey, boolean keyFromSequence, List<Column> columns, boolean ownGuardsOnly) {
-        this(name, view, key, longestKey, keyFromSequence, columns, ownGuardsOnly, List.of(new KeyPart(key, longestKey)));
+            String name,
+            boolean view,
+            Column key,
+            int longestKey,
+            boolean keyFromSequence,
+            List<Column> columns,
+            boolean ownGuardsOnly) {
+        this(
+                name,
+                view,
+                key,
+                longestKey,
+                keyFromSequence,
+                columns,
+                ownGuardsOnly,
+                List.of(new KeyPart(key, longestKey)));
     }
 
     public TableShape(

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.row;
 
-import java.time.temporal.TemporalAccessor;
 import com.fasterxml.jackson.core.JsonParser;
 import io.throughline.mapstore.config.TableShape.Kind;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -57,8 +57,9 @@ public final class KeyParts {
             Instant instant = Instant.from((TemporalAccessor) part);
             return quoted(text(LocalDateTime.ofInstant(instant, ZoneOffset.UTC)) + "+00:00");
         }
-        throw new IllegalArgumentException("a part of a key is a whole number, a String, a UUID, a date or a time, and not "
-                + (part == null ? "null" : "a " + part.getClass().getTypeName()));
+        throw new IllegalArgumentException(
+                "a part of a key is a whole number, a String, a UUID, a date or a time, and not "
+                        + (part == null ? "null" : "a " + part.getClass().getTypeName()));
     }
 
     /** Spells the part that a text stands for in a column of this kind. */
@@ -88,12 +89,14 @@ public final class KeyParts {
         }
         try {
             LocalDate date = LocalDate.parse(time.group(1));
-            LocalDateTime local = date.atTime(time.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(time.group(2)));
-            return spelling(switch (kind) {
-                case DATE -> date;
-                case TIMESTAMP -> local;
-                default -> local.atOffset(ZoneOffset.of(time.group(3)));
-            });
+            LocalDateTime local =
+                    date.atTime(time.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(time.group(2)));
+            return spelling(
+                    switch (kind) {
+                        case DATE -> date;
+                        case TIMESTAMP -> local;
+                        default -> local.atOffset(ZoneOffset.of(time.group(3)));
+                    });
         } catch (DateTimeException impossible) {
             throw isNo(kind, text);
         }

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.row;
 
-import io.throughline.mapstore.config.TableShape;
-import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.TableShape;
+import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.internal.Serialized;
 import java.sql.ResultSet;
 import java.sql.SQLException;

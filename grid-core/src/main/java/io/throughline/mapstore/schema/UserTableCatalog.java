@@ -187,7 +187,7 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                             row.getBoolean(9),
                             row.getBoolean(10),
                             row.getInt(11),
- row.getBoolean(16),
+                            row.getBoolean(16),
                             row.getBoolean(12),
                             new BaseType(
                                     row.getString(13), (asText ? "_" : "") + row.getString(14), row.getBoolean(15))));

@@ -1,17 +1,17 @@
 package io.throughline.mapstore.schema;
 
-import io.throughline.mapstore.config.TableShape.KeyPart;
-import java.util.Comparator;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.KeyPart;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.UserTableConfig.ColumnRule;
 import io.throughline.mapstore.schema.UserTableCatalog.Attribute;
 import io.throughline.mapstore.schema.UserTableCatalog.Relation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -139,7 +139,10 @@ final class UserTableFit {
     private void checkKey(Attribute key, boolean ofSeveral) {
         String column = "has the key column '" + key.name() + "'";
         refuseIf(
-                key.array() || (ofSeveral ? !key.kind().canBeKeyPart() : key.kind().keyFormat().isEmpty()),
+                key.array()
+                        || (ofSeveral
+                                ? !key.kind().canBeKeyPart()
+                                : key.kind().keyFormat().isEmpty()),
                 column + " of type " + key.declared()
                         + ". A key must be smallint, integer, bigint, uuid, text or varchar"
                         + (ofSeveral ? ", a date or a timestamp" : "")

@@ -1,11 +1,11 @@
 package io.throughline.mapstore.table;
 
-import io.throughline.mapstore.config.TableShape.Column;
-import java.util.List;
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.TableShape.Column;
 import io.throughline.mapstore.config.UserTableConfig;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 
 /** What the triggers in {@code sql/feed}, which write {@code throughline.change}, and the members that read it agree on. */
@@ -38,8 +38,9 @@ public final class ChangeNotes {
 
     /** Returns SQL for the note of the key of {@code row}. Members give a key of several columns its right spelling. */
     public static String printedKey(GridMapConfig map) {
-        List<String> parts =
-                keyColumns(map).stream().map(column -> "format('%s', row." + column + ")").toList();
+        List<String> parts = keyColumns(map).stream()
+                .map(column -> "format('%s', row." + column + ")")
+                .toList();
         return parts.size() == 1 ? parts.get(0) : "jsonb_build_array(" + String.join(", ", parts) + ")::text";
     }
 
@@ -52,6 +53,8 @@ public final class ChangeNotes {
         UserTableConfig table = map.userTable();
         return table == null
                 ? List.of("key")
-                : table.knownShape().keyColumns().stream().map(Column::quotedName).toList();
+                : table.knownShape().keyColumns().stream()
+                        .map(Column::quotedName)
+                        .toList();
     }
 }

@@ -80,8 +80,7 @@ public record CursorScans(Table table, Queries queries, int pieceBytes) implemen
         do {
             Sql sql = last == null
                     ? select.between("", order)
-                    : select.between("", " AND " + queries.isAfterKey() + order)
-                            .with(table.keyType(), last);
+                    : select.between("", " AND " + queries.isAfterKey() + order).with(table.keyType(), last);
             Progress progress = read(connection, selection, sql.with(expected), rows);
             last = progress.found() == expected && !progress.stopped() ? progress.last() : null;
         } while (last != null);

@@ -77,11 +77,15 @@ public record EntriesExport(EntriesLayout layout) implements Table.Export {
     public void read(Connection connection, Table.Range range, EntryConsumer entries)
             throws SQLException, InterruptedException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
-        read(connection, bound(postgres, ">", range.after()) + bound(postgres, "<=", range.to()) + " ORDER BY key", entries);
+        read(
+                connection,
+                bound(postgres, ">", range.after()) + bound(postgres, "<=", range.to()) + " ORDER BY key",
+                entries);
     }
 
     /** @param rest what follows the query's first condition */
-    public void read(Connection connection, String rest, EntryConsumer entries) throws SQLException, InterruptedException {
+    public void read(Connection connection, String rest, EntryConsumer entries)
+            throws SQLException, InterruptedException {
         PGConnection postgres = connection.unwrap(PGConnection.class);
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {

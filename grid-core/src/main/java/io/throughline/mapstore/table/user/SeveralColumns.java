@@ -87,7 +87,7 @@ record SeveralColumns(List<Column> columns) implements KeySql {
 
     @Override
     public String forKeys(String select, String array, String further) {
-        return "SELECT found.* FROM (SELECT DISTINCT unnest(" + array + ")) AS wanted (key), LATERAL (" + select + " WHERE "
-                + is("wanted.key") + further + " OFFSET 0) AS found";
+        return "SELECT found.* FROM (SELECT DISTINCT unnest(" + array + ")) AS wanted (key), LATERAL (" + select
+                + " WHERE " + is("wanted.key") + further + " OFFSET 0) AS found";
     }
 }

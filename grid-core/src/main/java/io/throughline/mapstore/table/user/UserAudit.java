@@ -1,8 +1,8 @@
 package io.throughline.mapstore.table.user;
 
-import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.InvalidRowException;
 import io.throughline.mapstore.row.Key;
+import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.table.AuditedRow;
 import io.throughline.mapstore.table.HeldValue;
 import io.throughline.mapstore.table.RowsSum;
@@ -32,7 +32,9 @@ record UserAudit(Table table, UserLayout layout, boolean withBeginning, ToIntFun
         return read(
                 connection,
                 within(new Range(after, null))
-                        .between("SELECT " + columns(), " ORDER BY " + layout.key().order() + " LIMIT ?")
+                        .between(
+                                "SELECT " + columns(),
+                                " ORDER BY " + layout.key().order() + " LIMIT ?")
                         .with(limit));
     }
 
@@ -58,8 +60,7 @@ record UserAudit(Table table, UserLayout layout, boolean withBeginning, ToIntFun
         List<Key> possible = keys.stream()
                 .flatMap(key -> layout.keyType().find(key).stream())
                 .toList();
-        Sql sql = Sql.of(layout.forKeys(columns(), ""))
-                .withArray(layout.keyType(), possible);
+        Sql sql = Sql.of(layout.forKeys(columns(), "")).withArray(layout.keyType(), possible);
         read(connection, sql).forEach(row -> found.put(row.key(), row));
         return found;
     }
@@ -77,13 +78,19 @@ record UserAudit(Table table, UserLayout layout, boolean withBeginning, ToIntFun
     /** A bound was printed from a row, so it is taken as it is, even if no entry can have it as its key. */
     private Sql within(Range range) {
         Sql sql = Sql.of(layout.entries()
-                + (range.after() == null ? "" : " AND " + layout.key().value() + " > " + layout.key().bound("?"))
-                + (range.to() == null ? "" : " AND " + layout.key().value() + " <= " + layout.key().bound("?")));
+                + (range.after() == null
+                        ? ""
+                        : " AND " + layout.key().value() + " > " + layout.key().bound("?"))
+                + (range.to() == null
+                        ? ""
+                        : " AND " + layout.key().value() + " <= " + layout.key().bound("?")));
         Stream.of(range.after(), range.to())
                 .filter(Objects::nonNull)
                 .forEach(bound -> sql.with(
                         layout.keyType(),
-                        layout.keyType().fromColumn(KeyType.of(table.config().keyFormat()).parse(bound))));
+                        layout.keyType()
+                                .fromColumn(
+                                        KeyType.of(table.config().keyFormat()).parse(bound))));
         return sql;
     }
 

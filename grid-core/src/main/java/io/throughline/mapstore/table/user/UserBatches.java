@@ -39,7 +39,10 @@ final class UserBatches implements Table.Batches, ComputedRows {
         this.conditions = new UserConditions(layout, statements);
         this.readBack = "SELECT key, written, CASE WHEN octet_length(document) <= " + maxValueBytes
                 + " THEN document END FROM ("
-                + layout.forKeys(layout.readKey() + " AS key, " + UserStatements.WRITTEN + " AS written, " + layout.document() + " AS document", "")
+                + layout.forKeys(
+                        layout.readKey() + " AS key, " + UserStatements.WRITTEN + " AS written, " + layout.document()
+                                + " AS document",
+                        "")
                 + " OFFSET 0) AS found";
     }
 

@@ -1,7 +1,5 @@
 package io.throughline.mapstore.table.user;
 
-import org.jspecify.annotations.Nullable;
-import org.postgresql.PGConnection;
 import io.throughline.mapstore.row.ValueType;
 import io.throughline.mapstore.table.Sql;
 import io.throughline.mapstore.table.Table;
@@ -10,6 +8,8 @@ import io.throughline.mapstore.table.entries.EntriesLayout;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
 
 /** Exports a user's table through a subquery that has the columns of {@code entries}. */
 record UserExport(UserLayout layout, ValueType valueType) implements Table.Export {
@@ -23,7 +23,8 @@ record UserExport(UserLayout layout, ValueType valueType) implements Table.Expor
                 connection,
                 layout.keyType(),
                 Sql.of("SELECT " + layout.readKey() + " FROM " + layout.table() + EntriesExport.sample(estimatedRows)
-                        + " WHERE " + layout.hasKey() + " ORDER BY " + layout.key().order()));
+                        + " WHERE " + layout.hasKey() + " ORDER BY "
+                        + layout.key().order()));
     }
 
     @Override
@@ -42,6 +43,7 @@ record UserExport(UserLayout layout, ValueType valueType) implements Table.Expor
     private String bound(PGConnection postgres, String operator, @Nullable String key) throws SQLException {
         return key == null
                 ? ""
-                : " AND " + layout.key().value() + operator + layout.key().bound("'" + postgres.escapeLiteral(key) + "'");
+                : " AND " + layout.key().value() + operator
+                        + layout.key().bound("'" + postgres.escapeLiteral(key) + "'");
     }
 }

@@ -20,7 +20,9 @@ record UserLayout(TableShape shape, KeyType keyType) {
     }
 
     KeySql key() {
-        return shape.hasCompositeKey() ? new SeveralColumns(shape.keyColumns()) : new OneColumn(TargetColumns.column(shape.key()));
+        return shape.hasCompositeKey()
+                ? new SeveralColumns(shape.keyColumns())
+                : new OneColumn(TargetColumns.column(shape.key()));
     }
 
     /** Returns the SQL type in which keys are sent and read. It differs from the column's for a domain, varchar and smallint. */

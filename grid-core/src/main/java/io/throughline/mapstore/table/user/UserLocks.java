@@ -10,13 +10,11 @@ record UserLocks(UserLayout layout) implements Table.Locks {
 
     @Override
     public Sql locker(Key key) {
-        return Sql.of(layout.forKeys("target.xmax::text", ""))
-                .withArray(layout.keyType(), List.of(key));
+        return Sql.of(layout.forKeys("target.xmax::text", "")).withArray(layout.keyType(), List.of(key));
     }
 
     @Override
     public Sql rows(List<Key> keys) {
-        return Sql.of(layout.forKeys(layout.readKey(), ""))
-                .withArray(layout.keyType(), keys);
+        return Sql.of(layout.forKeys(layout.readKey(), "")).withArray(layout.keyType(), keys);
     }
 }

@@ -76,7 +76,9 @@ final class UserStatements {
 
     String delete(Arrays arrays, String condition) {
         return "DELETE FROM " + layout.table() + " "
-                + layout.key().amongKeys("SELECT batch.key FROM unnest(" + arrays.keys() + ") AS batch (key) WHERE " + condition);
+                + layout.key()
+                        .amongKeys("SELECT batch.key FROM unnest(" + arrays.keys() + ") AS batch (key) WHERE "
+                                + condition);
     }
 
     /** Fails if the key has a row. */
@@ -88,14 +90,17 @@ final class UserStatements {
     /** Returns the key if the row was inserted. */
     String insertIfAbsent(Arrays arrays, List<Column> columns) {
         return insert(arrays, columns, admitted())
-                + "\nWHERE NOT EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key().is("source.key") + " OFFSET 0)"
-                + "\nON CONFLICT (" + quoted(layout.shape().keyColumns().stream()) + ") DO NOTHING RETURNING " + layout.key().sent()
+                + "\nWHERE NOT EXISTS (SELECT FROM " + layout.table() + " WHERE "
+                + layout.key().is("source.key") + " OFFSET 0)"
+                + "\nON CONFLICT (" + quoted(layout.shape().keyColumns().stream()) + ") DO NOTHING RETURNING "
+                + layout.key().sent()
                 + " AS key";
     }
 
     /** Returns the key if the row was the document that is the last parameter. */
     String replace(Arrays arrays, List<Column> columns) {
-        String matching = source(arrays, admitted()) + "\nWHERE " + layout.key().joinsSource(arrays) + " AND " + layout.document() + " = ?";
+        String matching = source(arrays, admitted()) + "\nWHERE " + layout.key().joinsSource(arrays) + " AND "
+                + layout.document() + " = ?";
         return columns.isEmpty()
                 ? "SELECT source.key FROM " + layout.table() + ", " + matching
                 : "UPDATE " + layout.table() + " " + assignments(columns) + " FROM " + matching + " RETURNING "
@@ -119,7 +124,8 @@ final class UserStatements {
     }
 
     private String names(List<Column> columns) {
-        return "(" + quoted(Stream.concat(layout.shape().keyColumns().stream(), columns.stream())) + ") OVERRIDING SYSTEM VALUE";
+        return "(" + quoted(Stream.concat(layout.shape().keyColumns().stream(), columns.stream()))
+                + ") OVERRIDING SYSTEM VALUE";
     }
 
     private static String quoted(Stream<Column> columns) {
@@ -128,7 +134,8 @@ final class UserStatements {
 
     private String values(List<Column> columns) {
         String key = insertsKeys ? "source.key" : "throughline.refuse_new_key(source.key)";
-        return Stream.concat(layout.key().columnsOf(key).stream(), columns.stream().map(UserStatements::newValue))
+        return Stream.concat(
+                        layout.key().columnsOf(key).stream(), columns.stream().map(UserStatements::newValue))
                 .collect(Collectors.joining(", "));
     }
 
@@ -213,7 +220,7 @@ final class UserStatements {
 
     /** @param further empty, or a further condition on the row of {@code batch.key} that begins with AND */
     String hasRow(String further) {
-        return "EXISTS (SELECT FROM " + layout.table() + " WHERE " + layout.key().is("batch.key") + further
-                + " OFFSET 0)";
+        return "EXISTS (SELECT FROM " + layout.table() + " WHERE "
+                + layout.key().is("batch.key") + further + " OFFSET 0)";
     }
 }

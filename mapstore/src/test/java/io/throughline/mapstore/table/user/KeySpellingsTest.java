@@ -53,7 +53,8 @@ class KeySpellingsTest {
         readings.set(endless, json("{}"));
         readings.evictAll();
 
-        assertThat(shop.query("SELECT amount FROM shop.readings WHERE sensor = 'é\"' AND taken = '2026-01-31 12:30:00.5Z'"))
+        assertThat(shop.query(
+                        "SELECT amount FROM shop.readings WHERE sensor = 'é\"' AND taken = '2026-01-31 12:30:00.5Z'"))
                 .containsExactly("1");
         assertThat(readings.keySet()).containsExactlyInAnyOrder(key, endless);
         assertThat(readings.remove(key).getValue()).contains("\"amount\":1");
