@@ -12,6 +12,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -121,7 +122,7 @@ public final class KeyParts {
 
     /** This formatter always prints the seconds, and no zeros at the end of their fraction, like PostgreSQL. */
     private static String text(LocalDateTime time) {
-        if (time.getNano() % 1_000 != 0) {
+        if (!time.truncatedTo(ChronoUnit.MICROS).equals(time)) {
             throw new IllegalArgumentException(
                     time + " is finer than the microseconds that PostgreSQL keeps. Truncate it to those");
         }
@@ -147,14 +148,14 @@ public final class KeyParts {
 
     /** Returns the texts of the parts. They stand between commas, in brackets or not, and each is in JSON's quotes, in SQL's, or in none. */
     static List<String> split(String key) {
-        String list = KeyFaults.strip(key);
+        String list = key.strip();
         if ((list.startsWith("[") && list.endsWith("]")) || (list.startsWith("(") && list.endsWith(")"))) {
             list = list.substring(1, list.length() - 1);
         }
         List<String> parts = new ArrayList<>();
         for (int start = 0; start <= list.length(); ) {
             int end = endOfPart(list, start);
-            parts.add(unquoted(KeyFaults.strip(list.substring(start, end)), list.substring(start, end)));
+            parts.add(unquoted(list.substring(start, end).strip()));
             start = end + 1;
         }
         return parts;
@@ -179,19 +180,17 @@ public final class KeyParts {
         return comma < 0 ? list.length() : comma;
     }
 
-    /** @param exact the same with its spaces, of which those inside the quotes must stay as they are */
-    private static String unquoted(String part, String exact) {
+    private static String unquoted(String part) {
         if (part.startsWith("\"")) {
-            return jsonString(exact.strip());
+            return jsonString(part);
         }
         if (part.length() > 1 && part.startsWith("'") && part.endsWith("'")) {
-            return exact.substring(exact.indexOf('\'') + 1, exact.lastIndexOf('\''))
-                    .replace("''", "'");
+            return part.substring(1, part.length() - 1).replace("''", "'");
         }
         if (part.isEmpty() || part.startsWith("'") || part.equalsIgnoreCase("null")) {
             throw new IllegalArgumentException("a part is missing, null or badly quoted");
         }
-        return exact.strip();
+        return part;
     }
 
     private static String jsonString(String json) {

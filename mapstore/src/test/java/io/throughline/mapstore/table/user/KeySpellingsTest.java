@@ -45,19 +45,20 @@ class KeySpellingsTest {
 
     @Test
     void the_key_has_the_order_of_the_primary_key_and_its_time_in_utc() {
-        String key = CompositeKey.of(7, "é\"", OffsetDateTime.parse("2026-01-31T13:30:00.500+01:00"));
+        String key = CompositeKey.of(7, "é\u00A0\"", OffsetDateTime.parse("2026-01-31T13:30:00.500+01:00"));
         String endless = "[7, \"a\", \"infinity\"]";
-        assertThat(key).isEqualTo("[7, \"é\\\"\", \"2026-01-31T12:30:00.5+00:00\"]");
+        assertThat(key).isEqualTo("[7, \"é\u00A0\\\"\", \"2026-01-31T12:30:00.5+00:00\"]");
 
         readings.set(key, json("{'amount':1,'site':7,'taken':'2026-01-31T14:30:00.5+02:00'}"));
         readings.set(endless, json("{}"));
         readings.evictAll();
 
-        assertThat(shop.query(
-                        "SELECT amount FROM shop.readings WHERE sensor = 'é\"' AND taken = '2026-01-31 12:30:00.5Z'"))
+        assertThat(
+                        shop.query(
+                                "SELECT amount FROM shop.readings WHERE sensor = 'é\u00A0\"' AND taken = '2026-01-31 12:30:00.5Z'"))
                 .containsExactly("1");
         assertThat(readings.keySet()).containsExactlyInAnyOrder(key, endless);
-        assertThat(readings.remove(key).getValue()).contains("\"amount\":1");
+        assertThat(readings.remove(key)).asString().contains("\"amount\":1");
         readings.delete(endless);
         assertThat(shop.query("SELECT 1 FROM shop.readings")).isEmpty();
     }
