@@ -8,13 +8,13 @@ import uuid
 from pathlib import Path
 
 import pytest
-from throughline import serialized, statements, write_statements
+from throughline import composite_key, serialized, statements, write_statements
 from throughline.copies import NEVER, DirectWrite
 from throughline.operation import Operation, Verb
 from throughline.row_documents import RowFields, row_fields
 from throughline.settings import KeyFormat, MapSettings, ValueFormat
 from throughline.statements import Kind
-from throughline.table_shape import TableColumn, TableShape
+from throughline.table_shape import KeyPart, TableColumn, TableShape
 from throughline.write_statements import DirectCopy
 
 
@@ -27,10 +27,12 @@ TABLE_VECTORS = json.loads((Path(__file__).parents[2] / "vectors" / "table-state
 PLACEHOLDER = re.compile(r"%\((\w+)\)s")
 
 
-def key_of(key_format, number):
+def key_of(settings, number):
+    if settings.shape and settings.shape.has_composite_key:
+        return composite_key(number, number, number, str(number), uuid.UUID(int=number), *["infinity"] * 3)
     text = str(number).zfill(32)
     keys = {KeyFormat.TEXT: text, KeyFormat.UUID: uuid.UUID(text), KeyFormat.ANY: serialized.SerializedKey(serialized_string(text))}
-    return keys.get(key_format, number)
+    return keys.get(settings.key_format, number)
 
 
 def queries_of(settings, text):
@@ -46,13 +48,13 @@ def queries_of(settings, text):
 
     def first(kind):
         ttl = 60_000 if kind in (Kind.PUT, Kind.PUT_IF_ABSENT) else 0
-        return DirectCopy(write(kind, key_of(settings.key_format, 5), 7, 42, ttl), 2000, True, 1000)
+        return DirectCopy(write(kind, key_of(settings, 5), 7, 42, ttl), 2000, True, 1000)
 
     def batch(kind):
-        return [first(kind), DirectCopy(write(kind, key_of(settings.key_format, 6), 9, 44, 0), 2001, False, NEVER)]
+        return [first(kind), DirectCopy(write(kind, key_of(settings, 6), 9, 44, 0), 2001, False, NEVER)]
 
     def reads(*queries):
-        key = key_of(settings.key_format, 5)
+        key = key_of(settings, 5)
         parameters = {**statements.read_parameters(settings, [key]), "map": settings.name, "key": key, "partitions": [7], "oldest": "900"}
         return [(query, parameters) for query in queries]
 
@@ -126,8 +128,21 @@ def test_the_sql_on_a_users_table_is_that_of_the_vectors(case, key_format, value
         TableColumn("tags", "tags", "", True, True),
         TableColumn("total", "total", "", False, False),
     )
-    shape = TableShape('"s"."it\'s {5%} \\"', "id", 0, key_format is KeyFormat.UUID, False, columns)
+    shape = TableShape('"s"."it\'s {5%} \\"', (KeyPart("id", "int8"),), key_format is KeyFormat.UUID, False, columns)
     settings = MapSettings("m", ValueFormat.JSON, "throughline", 100, key_format=key_format, shape=shape)
+
+    assert vectors_of(settings, value) == TABLE_VECTORS[case]
+
+
+@pytest.mark.parametrize(
+    ("case", "from_sequence", "value"),
+    [("keys of several columns, one from a sequence", True, '{"total": 1}'), ("keys of several columns and no fields", False, "{}")],
+)
+def test_the_sql_for_keys_of_several_columns_is_that_of_the_vectors(case, from_sequence, value):
+    kinds = ["int2", "int4", "int8", "varchar", "uuid", "date", "timestamp", "timestamptz"]
+    parts = tuple(KeyPart(f"{{{index}}}%", kind) for index, kind in enumerate(kinds))
+    shape = TableShape('"s"."t"', parts, not from_sequence, False, (TableColumn("total", "total", "int4", False, True),))
+    settings = MapSettings("m", ValueFormat.JSON, "throughline", 100, shape=shape)
 
     assert vectors_of(settings, value) == TABLE_VECTORS[case]
 

@@ -6,19 +6,27 @@ import subprocess
 import uuid
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import date, datetime, timedelta, timezone
 from itertools import count
 from pathlib import Path
 
 import psycopg
 import pytest
 import throughline
+from conftest import PATIENT, changed_settings
 from grid_under_test import GridUnderTest
 from hazelcast import HazelcastClient
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
 from hazelcast.serialization.api import CompactSerializer
 from test_shared_commits import piling_up
-from throughline import RefusedError, ServedBy, SettingsError, UnknownOutcomeError
+from throughline import (
+    RefusedError,
+    ServedBy,
+    SettingsError,
+    UnknownOutcomeError,
+    composite_key,
+)
 from throughline.attempt import AttemptEnvelope
 from throughline.breaker import Breaker
 from throughline.operation import Verb
@@ -43,6 +51,11 @@ CREATE TABLE books (id serial PRIMARY KEY, title text UNIQUE);
 CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql
     AS $$ BEGIN INSERT INTO writer VALUES (current_setting('TimeZone')); RETURN NULL; END $$;
 CREATE TRIGGER note AFTER INSERT OR UPDATE ON books FOR EACH ROW EXECUTE FUNCTION note();
+CREATE TABLE order_lines (line smallint, "order %s" bigint, item text, amount integer, PRIMARY KEY ("order %s", line));
+CREATE TABLE memberships (person uuid, club varchar(3), PRIMARY KEY (person, club));
+CREATE TABLE readings (day date, local timestamp(3), at timestamptz, level integer, PRIMARY KEY (day, local, at)) PARTITION BY RANGE (day);
+CREATE TABLE all_readings PARTITION OF readings DEFAULT;
+CREATE TABLE invoices (tenant text, number serial, paid boolean, PRIMARY KEY (tenant, number));
 GRANT ALL ON ALL TABLES IN SCHEMA public TO throughline;
 GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO throughline;
 GRANT USAGE ON SCHEMA public TO throughline;
@@ -60,6 +73,10 @@ MAPS = f"""\
   devices: {{table: devices, shard: {SHARD}, value-format: json}}
   names: {{table: names, shard: {SHARD}, value-format: json, key-column: id}}
   records: {{table: records, shard: {SHARD}, value-format: columns}}
+  lines: {{table: order_lines, shard: {SHARD}, value-format: json, columns: {{"order %s": {{field: order}}}}}}
+  memberships: {{table: memberships, shard: {SHARD}, value-format: json}}
+  readings: {{table: readings, shard: {SHARD}, value-format: json}}
+  invoices: {{table: invoices, shard: {SHARD}, value-format: json}}
 """
 
 _KEYS = count(1000)
@@ -275,6 +292,123 @@ def test_what_the_table_or_the_map_does_not_allow_is_refused(resilient, key):
         resilient.map("names").remove(key)
     with pytest.raises(SettingsError, match="value-format columns"):
         resilient.map("records")
+
+
+@pytest.fixture(params=list(ServedBy))
+def path(request, monkeypatch) -> ServedBy:
+    """Sends the test's calls to the member, or straight to the shard."""
+    if request.param is ServedBy.SHARD:
+        monkeypatch.setattr(Breaker, "allows", lambda _: False)
+    return request.param
+
+
+@pytest.fixture
+def patient(shop: GridUnderTest, tmp_path: Path) -> Iterator[throughline.ResilientGrid]:
+    """It does not give up on a member just because the machine is busy."""
+    file = tmp_path / "throughline.yaml"
+    file.write_text(changed_settings(shop, fallback=PATIENT))
+    with throughline.connect(file, shop.members) as resilient:
+        yield resilient
+
+
+def test_every_call_works_with_a_key_of_several_columns(patient, database, path, key):
+    lines = patient.map("lines")
+    one, two, three, four, five, six = keys = [composite_key(key, line) for line in range(1, 7)]
+    # A statement that compared each column by itself would reach this row too.
+    other, neighbour = next(_KEYS), "SELECT item FROM order_lines WHERE \"order %%s\" = %s AND line = 1"
+    database.execute("INSERT INTO order_lines VALUES (1, %s, 'untouched')", [other])
+
+    def rows() -> list[tuple]:
+        return database.execute('SELECT line, item, amount FROM order_lines WHERE "order %%s" = %s ORDER BY line', [key]).fetchall()
+
+    assert lines.put(one, value(order=key, line=1, item="nut", amount=1)) is path
+    assert lines.put_all({one: value(amount=2), two: value(item="bolt")}) == {one: path, two: path}
+    assert lines.put_each({three: value(item="pin")})[three].or_raise() is path
+    assert set(lines.put_all_direct({four: value(amount=4), five: value(amount=5), composite_key(other, 4): value()})) >= {four, five}
+    assert lines.put_if_absent(six, value(item="cog")).applied
+    row = lines.put_if_absent(six, value(item="other")).current
+    assert row.loads() == {"line": 6, "order": key, "item": "cog", "amount": None}
+    assert not lines.replace(six, value(item="other"), value(amount=7)).applied
+    assert lines.replace(six, row, value(amount=6)).applied
+    lines.remove(three)
+
+    assert rows() == [(1, "nut", 2), (2, "bolt", None), (4, None, 4), (5, None, 5), (6, "cog", 6)]
+    assert database.execute(neighbour, [other]).fetchall() == [("untouched",)]
+    # A client answers with its own recent writes, so these are rows that it has not written.
+    database.execute("INSERT INTO order_lines VALUES (7, %s, 'seven'), (8, %s, 'eight')", [key, other])
+    seven, eight, absent = composite_key(key, 7), composite_key(other, 8), composite_key(key, 8)
+    assert lines.get(seven) == throughline.Reading(lines.get_each([seven])[seven].or_raise().value, path)
+    found = {key: reading.value and reading.value.loads()["item"] for key, reading in lines.get_all([seven, eight, absent]).items()}
+    assert found == {seven: "seven", eight: "eight", absent: None}
+    assert [reading.value is None for reading in lines.get_all(keys).values()] == [False, False, True, False, False, False]
+
+
+def test_a_batch_removes_only_the_rows_of_its_keys(resilient, database, monkeypatch, key):
+    monkeypatch.setattr(Breaker, "allows", lambda _: False)
+    lines, other = resilient._operations("lines"), next(_KEYS)
+    database.execute("INSERT INTO order_lines SELECT line, id FROM generate_series(1, 2) AS line, unnest(%s) AS id", [[key, other]])
+    with piling_up(resilient):
+        removes = [lines.remove(composite_key(key, 1)), lines.remove(composite_key(other, 2))]
+    assert {remove.result(60) for remove in removes} == {ServedBy.SHARD}
+    left = database.execute('SELECT "order %%s", line FROM order_lines WHERE "order %%s" = ANY (%s) ORDER BY 1', [[key, other]])
+    assert left.fetchall() == [(key, 2), (other, 1)]
+
+
+def test_a_link_table_has_rows_without_other_columns(patient, database, path):
+    memberships, person = patient.map("memberships"), uuid.uuid4()
+    first, second = composite_key(person, '"é\n'), composite_key(person, "😀\\'")
+
+    def clubs() -> set[str]:
+        return {club for (club,) in database.execute("SELECT club FROM memberships WHERE person = %s", [person])}
+
+    assert [memberships.put(first, value()), memberships.put(first, value(person=str(person).upper()))] == [path, path]
+    assert memberships.put_if_absent(second, value()).applied
+    row = memberships.put_if_absent(second, value()).current
+    assert row.loads() == {"person": str(person), "club": "😀\\'"}
+    assert memberships.replace(second, row, row).applied
+    assert clubs() == {'"é\n', "😀\\'"}
+    memberships.remove(first)
+    assert clubs() == {"😀\\'"}
+
+
+def test_dates_and_times_in_a_key_do_not_depend_on_the_zone_of_the_database(patient, database, path, key):
+    readings, day = patient.map("readings"), date(2026, 1, 1) + timedelta(key)
+    local, at = datetime(2026, 1, 31, 13, 30, 0, 500_000), datetime(2026, 1, 31, 13, 30, 0, 1, timezone(timedelta(hours=1)))
+    assert readings.put(composite_key(day, local, at), value(level=1, at=at.isoformat())) is path
+    assert database.execute("SELECT local, at, level FROM readings WHERE day = %s", [day]).fetchall() == [(local, at, 1)]
+
+    database.execute("INSERT INTO readings VALUES (%s, '-infinity', 'infinity', 2), (%s, %s, %s, 3)", [day, day, datetime.min, at])
+    found = readings.get_all([composite_key(day, "-infinity", "infinity"), composite_key(day, datetime.min, at)])
+    assert [reading.value.loads()["level"] for reading in found.values()] == [2, 3]
+
+
+def test_a_late_attempt_on_a_key_of_several_columns_is_refused_after_a_fallback(resilient, database, key):
+    operations, line = resilient.map("lines")._operations, composite_key(key, 1)
+    route = operations._route(Verb.PUT, line)
+    sent = route.shard.attempt(42, seconds=40)
+    write = operations._write(route, Kind.PUT, '{"item": "direct"}')
+    assert route.shard.write(write, sent, Sending(), route.shard.patience(route.operation)).applied
+
+    with pytest.raises(HazelcastError, match="ATTEMPT_OVERTAKEN"):
+        operations._cache.set(line, AttemptEnvelope(sent.attempt, value(item="late")), 0).result()
+
+
+def test_a_key_of_several_columns_that_could_reach_another_row_is_refused(resilient):
+    person = uuid.uuid4()
+    with pytest.raises(RefusedError, match=r"KEY_INVALID.*\[17, 2\]"):
+        resilient.map("lines").get("[17,2]")
+    with pytest.raises(HazelcastError, match=r"KEY_INVALID.*\[17, 2\]"):
+        resilient.hazelcast.get_map("lines").get("[17,2]").result()
+    with pytest.raises(RefusedError, match="KEY_TYPE.*composite_key"):
+        resilient.map("lines").get((17, 2))
+    with pytest.raises(RefusedError, match="VALUE_TYPE.*'line'"):
+        resilient.map("lines").put("[17, 2]", value(line=17))
+    with pytest.raises(RefusedError, match="KEY_INVALID.*3 characters"):
+        resilient.map("memberships").put(composite_key(person, "abc "), value())
+    with pytest.raises(RefusedError, match="KEY_INVALID.*3 digits"):
+        resilient.map("readings").put(composite_key("infinity", datetime(2026, 1, 1, microsecond=100), "infinity"), value())
+    with pytest.raises(RefusedError, match="from a sequence"):
+        resilient.map("invoices").put_if_absent(composite_key("acme", 1), value(paid=True))
 
 
 @dataclass

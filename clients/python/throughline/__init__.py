@@ -6,6 +6,7 @@
 """
 
 from throughline.aio import AsyncResilientMap
+from throughline.composite_keys import composite_key
 from throughline.errors import RefusedError, SettingsError, ThroughlineError, UnknownOutcomeError
 from throughline.grid import SERIALIZERS, ResilientGrid, connect
 from throughline.near_cache import near_cache_options
@@ -25,6 +26,7 @@ __all__ = [
     "SettingsError",
     "ThroughlineError",
     "UnknownOutcomeError",
+    "composite_key",
     "connect",
     "near_cache_options",
 ]

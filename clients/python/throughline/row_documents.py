@@ -12,8 +12,9 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
+from throughline.composite_keys import part_of
 from throughline.rows import InvalidRow, Key
-from throughline.table_shape import TableColumn, TableShape
+from throughline.table_shape import KeyPart, TableColumn, TableShape
 
 _DATE = r"\d{4,7}-\d\d-\d\d"
 _TIME = r"\d\d:\d\d(:\d\d(\.\d+)?)?"
@@ -44,9 +45,10 @@ class RowFields:
 
 def row_fields(shape: TableShape, key: Key, document: str) -> RowFields:
     """Takes valid JSON, and raises InvalidRow. It drops the fields of read-only columns, so that a value can be read and put back."""
-    if isinstance(key, str) and 0 < shape.longest_key < len(key):
-        # PostgreSQL would cut spaces off the end of a longer key, and so write another key's row.
-        raise InvalidRow("KEY_INVALID", f"the key is longer than the {shape.longest_key} characters of the column {shape.key}")
+    parts = json.loads(str(key)) if shape.has_composite_key else [key]
+    of_key = {each.name: part for each, part in zip(shape.key_parts, parts)}
+    for each in shape.key_parts:
+        _check_fits(each, of_key[each.name], "a part of the key" if shape.has_composite_key else "the key")
     if not document.lstrip().startswith("{"):
         raise _invalid(f"the value is not a JSON object, and a row of {shape.name} is one")
     columns = {column.field: column for column in shape.columns}
@@ -60,8 +62,9 @@ def row_fields(shape: TableShape, key: Key, document: str) -> RowFields:
             )
         if field in given:
             raise _invalid(f"the value has the field {field!r} twice")
-        if column.name == shape.key and value is not None and not _is_key(value, key):
-            raise _invalid(f"the field {field!r} is {text[:80]}, and it must be the key or be left out")
+        if column.name in of_key and value is not None and not _is_part(value, column, of_key[column.name]):
+            must = "agree with" if shape.has_composite_key else "be"
+            raise _invalid(f"the field {field!r} is {text[:80]}, and it must {must} the key or be left out")
         if column.writable:
             _check_spelling(column, value)
         given[field] = text
@@ -86,10 +89,21 @@ def _next_token(document: str, start: int) -> int:
     return separators.end() if separators else start
 
 
-def _is_key(value: Any, key: Key) -> bool:
-    parse = int if isinstance(key, int) else UUID if isinstance(key, UUID) else str
+def _check_fits(column: KeyPart, part: Key, subject: str) -> None:
+    """PostgreSQL would cut spaces off the end of a longer text and round a finer time, and so write another key's row."""
+    if column.limit is None or not isinstance(part, str):
+        return
+    if column.kind == "varchar":
+        size, unit = len(part), "characters"
+    else:
+        size, unit = len(part.partition(".")[2].partition("+")[0]), "digits after the second"
+    if size > column.limit:
+        raise InvalidRow("KEY_INVALID", f"{subject} has more than the {column.limit} {unit} of the column {column.name}")
+
+
+def _is_part(value: Any, column: TableColumn, part: Key) -> bool:
     try:
-        return isinstance(value, str) and parse(value) == key
+        return isinstance(value, str) and part_of(column.kind, value) == (str(part) if isinstance(part, UUID) else part)
     except ValueError:
         return False
 

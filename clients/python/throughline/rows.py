@@ -13,7 +13,9 @@ from hazelcast.serialization.data import Data
 from hazelcast.serialization.serialization_const import CONSTANT_TYPE_INTEGER, CONSTANT_TYPE_LONG
 
 from throughline import serialized
+from throughline.composite_keys import right_spelling
 from throughline.settings import KeyFormat, MapSettings, ValueFormat
+from throughline.table_shape import TableShape
 
 MAX_KEY_BYTES = 512
 _MAX_SERIALIZED_KEY_BYTES = 2048
@@ -46,6 +48,8 @@ class KeyType(ABC):
 
     @staticmethod
     def of(settings: MapSettings) -> "KeyType":
+        if settings.shape and settings.shape.has_composite_key:
+            return _CompositeKeys(settings.shape)
         if settings.plain and settings.key_format is KeyFormat.ANY:
             return _ShortOrLongKeys()
         return _KEY_TYPES[settings.key_format]
@@ -69,6 +73,28 @@ class _TextKeys(KeyType):
         if not 1 <= size <= MAX_KEY_BYTES:
             raise InvalidRow("KEY_INVALID", f"the key has {size} bytes of UTF-8, and keys have 1 to {MAX_KEY_BYTES}")
         return key
+
+
+class _CompositeKeys(_TextKeys):
+    """The key's bytes choose the partition. A second spelling would give one row two owners, so members refuse it too."""
+
+    def __init__(self, shape: TableShape):
+        self._parts = shape.key_parts
+
+    def column(self, key: Any) -> str:
+        if not isinstance(key, str):
+            raise _wrong_key_type(key, f"strings of the form {self._form()}, which throughline.composite_key makes")
+        super().column(key)
+        try:
+            right = right_spelling([part.kind for part in self._parts], key)
+        except ValueError as fault:
+            raise InvalidRow("KEY_INVALID", f"the key does not have the form {self._form()}: {fault}") from None
+        if right != key:
+            raise InvalidRow("KEY_INVALID", f"the key must be spelt {right}, as throughline.composite_key does")
+        return key
+
+    def _form(self) -> str:
+        return f"[{', '.join(part.name for part in self._parts)}]"
 
 
 class _NumberKeys(KeyType):

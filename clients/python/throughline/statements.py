@@ -299,7 +299,8 @@ def read_parameters(map: MapSettings, keys: List[Key]) -> Dict[str, Any]:
 
 @lru_cache(maxsize=None)
 def read_on_standby(map: MapSettings, checked: bool = False) -> List[sql.Composed]:
-    rows = read(map) + composed(map, _NOT_EXPIRING + _ON_STANDBY)
+    further = composed(map, _NOT_EXPIRING + _ON_STANDBY)
+    rows = verbatim(of_table(map, map.shape).read(further.as_string(None))) if map.shape else read(map) + further
     return [composed(map, _LOOK), rows + _REQUIRE if checked else rows]
 
 

@@ -19,7 +19,7 @@ from throughline.errors import SettingsError
 from throughline.server import Server
 from throughline.settings import KeyFormat, MapSettings, Settings
 from throughline.table_settings import UserTable
-from throughline.table_shape import TableColumn, TableShape, quoted
+from throughline.table_shape import KeyPart, TableColumn, TableShape, quoted
 
 _log = logging.getLogger("throughline")
 
@@ -52,7 +52,7 @@ step (number, type, modifier, in_array, depth) AS (
     WHERE typtype = 'd' OR (typcategory = 'A' AND typstorage <> 'p' AND NOT in_array))
 SELECT DISTINCT ON (attnum) attname AS name,
     CASE WHEN typnamespace = 'pg_catalog'::regnamespace THEN typname ELSE '' END AS kind, in_array,
-    CASE WHEN typname = 'varchar' THEN greatest(modifier - 4, 0) ELSE 0 END AS length,
+    nullif(modifier, -1) - CASE WHEN typname = 'varchar' THEN 4 ELSE 0 END AS length,
     attgenerated <> '' OR attidentity = 'a' AS computed,
     attidentity <> '' OR EXISTS (
         SELECT FROM pg_attrdef AS fallback JOIN pg_depend ON classid = 'pg_attrdef'::regclass AND objid = fallback.oid
@@ -61,7 +61,8 @@ SELECT DISTINCT ON (attnum) attname AS name,
     coalesce((SELECT collisdeterministic FROM pg_collation WHERE oid = attcollation), true) AS deterministic,
     EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
         AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum) AS is_unique,
-    EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND attnum = ANY (conkey)) AS is_primary,
+    (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p') AS key_position,
+    EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND condeferrable) AS key_is_deferrable,
     EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey))
         AS can_collide
 FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
@@ -75,8 +76,9 @@ _KEY_FORMATS = {
     "varchar": KeyFormat.TEXT,
     "uuid": KeyFormat.UUID,
 }
+_PART_KINDS = {*_KEY_FORMATS, "date", "timestamp", "timestamptz"}
 _DOCUMENTS = {"json", "jsonb"}
-_KINDS = {*_KEY_FORMATS, *_DOCUMENTS, "bool", "float4", "float8", "numeric", "bytea", "date", "time", "timestamp", "timestamptz"}
+_KINDS = {*_PART_KINDS, *_DOCUMENTS, "bool", "float4", "float8", "numeric", "bytea", "time"}
 
 
 def look_up(settings: Settings, map: MapSettings, table: UserTable) -> MapSettings:
@@ -108,13 +110,14 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
         raise SettingsError(f"{where}: {table.shard} has no table {table.name}. Name the table as the members do.")
     oid, schema, name, is_view, own_guards_only = relation
     attributes: list[Any] = connection.cursor(row_factory=namedtuple_row).execute(_ATTRIBUTES, [oid]).fetchall()
-    keys = [each for each in attributes if (each.name == table.key_column if table.key_column else each.is_primary)]
-    if len(keys) != 1 or not _can_be_key(keys[0], is_view):
+    keys = [each for each in attributes if (each.name == table.key_column if table.key_column else each.key_position)]
+    keys.sort(key=lambda each: each.key_position)
+    if not _can_be_key(keys, is_view):
         raise SettingsError(
             f"{where}: the key of {table.name} must be one unique column of type smallint, integer, bigint, uuid, text or varchar,"
-            " with a deterministic collation. Set key-column as the members do."
+            " with a deterministic collation, or a primary key of several such columns, dates and timestamps that is not deferrable."
+            " Set key-column as the members do."
         )
-    (key,) = keys
     for (zone,) in connection.execute(_CLIENTS_ZONE):
         _log.warning(
             "%s: PGTZ or PGOPTIONS makes this client run triggers, defaults and views in the time zone %s."
@@ -124,14 +127,13 @@ def _completed(connection: ShardConnection, map: MapSettings, table: UserTable, 
         )
     shape = TableShape(
         name=f"{quoted(schema)}.{quoted(name)}",
-        key=key.name,
-        longest_key=key.length,
-        inserts_keys=table.allow_inserts or not key.from_sequence,
+        key_parts=tuple(KeyPart(each.name, each.kind, each.length) for each in keys),
+        inserts_keys=table.allow_inserts or not any(each.from_sequence for each in keys),
         read_only=table.read_only or is_view,
-        columns=tuple(_column(each, table, each is key) for each in attributes if not table.rule_of(each.name).omit),
+        columns=tuple(_column(each, table, each in keys) for each in attributes if not table.rule_of(each.name).omit),
         own_guards_only=own_guards_only,
     )
-    return replace(map, key_format=_KEY_FORMATS[key.kind], shape=shape)
+    return replace(map, key_format=KeyFormat.TEXT if shape.has_composite_key else _KEY_FORMATS[keys[0].kind], shape=shape)
 
 
 def _spellings(part: str) -> list[str]:
@@ -139,8 +141,12 @@ def _spellings(part: str) -> list[str]:
     return [part[1:-1].replace('""', '"')] if part.startswith('"') else [part.lower(), part]
 
 
-def _can_be_key(attribute: Any, is_view: bool) -> bool:
-    return attribute.kind in _KEY_FORMATS and not attribute.in_array and attribute.deterministic and (attribute.is_unique or is_view)
+def _can_be_key(attributes: list[Any], is_view: bool) -> bool:
+    if not attributes or any(each.in_array or not each.deterministic for each in attributes):
+        return False
+    if len(attributes) > 1:
+        return all(each.kind in _PART_KINDS and not each.key_is_deferrable for each in attributes)
+    return attributes[0].kind in _KEY_FORMATS and (attributes[0].is_unique or is_view)
 
 
 def _column(attribute: Any, table: UserTable, is_key: bool) -> TableColumn:

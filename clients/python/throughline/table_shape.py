@@ -10,7 +10,7 @@ class TableColumn:
     """Attributes:
     field: the column's name in values.
     kind: the name of the base type, for an array that of its elements. It is empty if values travel as PostgreSQL's text.
-    writable: whether a put writes the column. The key column is written from the key instead.
+    writable: whether a put writes the column. A column of the key is written from the key instead.
     left_to_sequence: whether a put may only repeat the value that the row has.
     """
 
@@ -23,23 +23,39 @@ class TableColumn:
 
 
 @dataclass(frozen=True)
+class KeyPart:
+    """One column of the key.
+
+    Attributes:
+    kind: the name of the base type.
+    limit: the most characters of a varchar, or the digits of a second that a timestamp keeps. It is None if the type states none.
+    """
+
+    name: str
+    kind: str
+    limit: int | None = None
+
+
+@dataclass(frozen=True)
 class TableShape:
     """Attributes:
     name: the table with its schema, as it stands in SQL.
-    key: the name of the key column.
-    longest_key: the most characters that the key column takes, or 0 if it has no such limit.
+    key_parts: the key's columns, in the order of the primary key.
     inserts_keys: False if a put must not insert a row, because a sequence makes the keys.
     columns: those that values have, in the table's order.
     own_guards_only: whether the role is a user, which reaches the guards of keys through a view.
     """
 
     name: str
-    key: str
-    longest_key: int
+    key_parts: tuple[KeyPart, ...]
     inserts_keys: bool
     read_only: bool
     columns: tuple[TableColumn, ...]
     own_guards_only: bool = False
+
+    @property
+    def has_composite_key(self) -> bool:
+        return len(self.key_parts) > 1
 
 
 def quoted(identifier: str) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from throughline.key_sql import OneColumn, SeveralColumns
 from throughline.table_shape import TableColumn, TableShape, quoted
 
 # Milliseconds since 1970 on the shard's clock.
@@ -31,8 +32,10 @@ class TableStatements:
         self._name = shape.name.replace("%", "%%")
         self.name_literal = _literal(shape.name)
         self._table = f"{self._name} AS target"
-        self._key = f"target.{_identifier(shape.key)}"
         self._keys = f"%(keys)s::{key_type}[]"
+        self._key_names = [_identifier(part.name) for part in shape.key_parts]
+        in_target, kinds = [f"target.{name}" for name in self._key_names], [part.kind for part in shape.key_parts]
+        self._key = SeveralColumns(in_target, kinds, self._keys) if shape.has_composite_key else OneColumn(in_target[0], self._keys)
         self._batch = f"unnest({self._keys}, %(documents)s::text[]) AS batch (key, document)"
         self._guards = "throughline.own_row_guard AS row" if shape.own_guards_only else "throughline.row_guard AS row"
         self._is_guard = f"row.table_name = {self.name_literal} AND row.key = batch.key::text"
@@ -47,12 +50,13 @@ class TableStatements:
         self._source = f"""(SELECT batch.key, json_populate_record(ROW((NULL::{self._name}).*)::{self._name}, batch.document::json)
             AS fields FROM {self._batch} WHERE {self._admitted} OFFSET 0) AS source"""
 
-    def read(self) -> str:
-        return f"""SELECT {self._key}::{self._key_type} AS key, {self._document} AS value
-            FROM {self._table} WHERE {self._key} = ANY ({self._keys})"""
+    def read(self, further: str = "") -> str:
+        """Takes further conditions that begin with AND."""
+        select = f"SELECT {self._key.sent}::{self._key_type} AS key, {self._document} AS value FROM {self._table}"
+        return self._key.for_keys(select, further)
 
     def locker(self) -> str:
-        return f"SELECT target.xmax::text FROM {self._table} WHERE {self._key} = ANY ({self._keys})"
+        return self._key.for_keys(f"SELECT target.xmax::text FROM {self._table}")
 
     def seal(self) -> str:
         return f"""INSERT INTO {self._guards} (table_name, key, not_before, written_at)
@@ -76,7 +80,7 @@ class TableStatements:
     def merge(self, columns: Sequence[str]) -> str:
         names, values = self._inserted(columns)
         return f"""MERGE INTO {self._table} USING {self._source}
-            ON {self._key} = source.key AND {self._key} = ANY ({self._keys})
+            ON {self._key.joins_source}
             WHEN MATCHED THEN {"UPDATE " + self._assignments(columns) if columns else "DO NOTHING"}
             WHEN NOT MATCHED THEN INSERT {names} VALUES ({values})"""
 
@@ -87,34 +91,35 @@ class TableStatements:
         return [_DEFERRED_TRIGGERS, self._remember(taken), _DEFERRED_TRIGGERS]
 
     def remove(self) -> list[str]:
-        delete = f"""DELETE FROM {self._table}
-            WHERE {self._key} = ANY (ARRAY(SELECT batch.key FROM unnest({self._keys}) AS batch (key) WHERE {self._admitted}))"""
+        admitted = f"SELECT batch.key FROM unnest({self._keys}) AS batch (key) WHERE {self._admitted}"
+        delete = f"DELETE FROM {self._table} {self._key.among_keys(admitted)}"
         return [delete, _DEFERRED_TRIGGERS, self._remember("NOT " + self._has_row("")), _DEFERRED_TRIGGERS]
 
     def put_if_absent(self, columns: Sequence[str]) -> list[str]:
         names, values = self._inserted(columns)
         return self._remember_if_returned(f"""INSERT INTO {self._table} {names} SELECT {values} FROM {self._source}
-            WHERE NOT EXISTS (SELECT FROM {self._table} WHERE {self._key} = source.key OFFSET 0)
-            ON CONFLICT ({_identifier(self._shape.key)}) DO NOTHING RETURNING {self._key} AS key""")
+            WHERE NOT EXISTS (SELECT FROM {self._table} WHERE {self._key.equals("source.key")} OFFSET 0)
+            ON CONFLICT ({", ".join(self._key_names)}) DO NOTHING RETURNING {self._key.sent} AS key""")
 
     def replace(self, columns: Sequence[str]) -> list[str]:
         matching = f"""{self._source}
-            WHERE {self._key} = source.key AND {self._key} = ANY ({self._keys}) AND {self._document} = %(expected)s"""
+            WHERE {self._key.joins_source} AND {self._document} = %(expected)s"""
         if not columns:
             return self._remember_if_returned(f"SELECT source.key FROM {self._table}, {matching}")
-        return self._remember_if_returned(f"UPDATE {self._table} {self._assignments(columns)} FROM {matching} RETURNING {self._key} AS key")
+        update = f"UPDATE {self._table} {self._assignments(columns)} FROM {matching} RETURNING {self._key.sent} AS key"
+        return self._remember_if_returned(update)
 
     def outcome(self) -> str:
         return f"""SELECT batch.id = ANY (coalesce(row.attempts, '{{}}')), coalesce(row.not_before, 0),
-                (SELECT {self._document} FROM {self._table} WHERE {self._key} = batch.key), row.attempts, {NOW}
+                (SELECT {self._document} FROM {self._table} WHERE {self._key.equals('batch.key')}), row.attempts, {NOW}
             FROM unnest({self._keys}, %(ids)s::bigint[]) WITH ORDINALITY AS batch (key, id, number)
             LEFT JOIN LATERAL (SELECT * FROM {self._guards} WHERE {self._is_guard} OFFSET 0) AS row ON true
             ORDER BY batch.number"""
 
     def _inserted(self, columns: Sequence[str]) -> tuple[str, str]:
-        names = ", ".join(_identifier(name) for name in (self._shape.key, *columns))
+        names = ", ".join([*self._key_names, *map(_identifier, columns)])
         key = "source.key" if self._shape.inserts_keys else "throughline.refuse_new_key(source.key)"
-        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([key, *(self._sparing_sequence(name) for name in columns)])
+        return f"({names}) OVERRIDING SYSTEM VALUE", ", ".join([*self._key.columns_of(key), *map(self._sparing_sequence, columns)])
 
     def _assignments(self, columns: Sequence[str]) -> str:
         return "SET " + ", ".join(f"{_identifier(name)} = {self._updated_value(name)}" for name in columns)
@@ -131,7 +136,7 @@ class TableStatements:
             WHEN throughline.refuse_new_key(concat(source.key, {words}, {field}, ' (leave that field out)')) IS NULL THEN NULL END"""
 
     def _has_row(self, further: str) -> str:
-        return f"EXISTS (SELECT FROM {self._table} WHERE {self._key} = batch.key{further} OFFSET 0)"
+        return f"EXISTS (SELECT FROM {self._table} WHERE {self._key.equals('batch.key')}{further} OFFSET 0)"
 
     def _remember_if_returned(self, write: str) -> list[str]:
         returned = "EXISTS (SELECT FROM throughline_written AS written WHERE written.key = batch.key)"

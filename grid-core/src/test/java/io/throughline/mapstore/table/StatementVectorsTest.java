@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.config.EntryTtl;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
@@ -16,10 +17,12 @@ import io.throughline.mapstore.config.ReadFrom;
 import io.throughline.mapstore.config.Semantics;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.KeyPart;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.config.WholeMapCalls;
 import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.CompositeKeys;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.DirectWrite.Kind;
@@ -27,9 +30,11 @@ import io.throughline.mapstore.table.open.Tables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +95,11 @@ class StatementVectorsTest {
                 "{\"tags\": [\"a\"], \"total\": 1, \"share\": 1.50}",
                 actual.putObject("long keys from a sequence"));
         describe(onUserTable(TableShape.Kind.UUID, false), "{}", actual.putObject("uuid keys and no fields"));
+        describe(
+                withCompositeKey(true),
+                "{\"total\": 1}",
+                actual.putObject("keys of several columns, one from a sequence"));
+        describe(withCompositeKey(false), "{}", actual.putObject("keys of several columns and no fields"));
 
         assertIsInVectors(actual, "table-statements.json");
     }
@@ -110,6 +120,23 @@ class StatementVectorsTest {
                 new Column("tags", "tags", TableShape.Kind.OTHER, true, false, true),
                 new Column("total", "total", TableShape.Kind.OTHER, false, false, false));
         TableShape shape = new TableShape("\"s\".\"it's {5%} \\\"", false, key, 0, keyFromSequence, columns);
+        return onUserTable(shape, keyKind.keyFormat().orElseThrow());
+    }
+
+    private static GridMapConfig withCompositeKey(boolean keyFromSequence) {
+        List<KeyPart> parts = new ArrayList<>();
+        for (String kind :
+                List.of("SMALLINT", "INTEGER", "BIGINT", "TEXT", "UUID", "DATE", "TIMESTAMP", "TIMESTAMPTZ")) {
+            String name = "{" + parts.size() + "}%";
+            parts.add(new KeyPart(new Column(name, name, TableShape.Kind.valueOf(kind), false, true, false), 0));
+        }
+        List<Column> columns = List.of(new Column("total", "total", TableShape.Kind.INTEGER, false, false, true));
+        return onUserTable(
+                new TableShape("\"s\".\"t\"", false, parts.get(0).column(), 0, keyFromSequence, columns, false, parts),
+                KeyFormat.TEXT);
+    }
+
+    private static GridMapConfig onUserTable(TableShape shape, KeyFormat keyFormat) {
         return new GridMapConfig(
                 "m",
                 ValueFormat.JSON,
@@ -118,7 +145,7 @@ class StatementVectorsTest {
                 ReadFrom.PRIMARY,
                 0,
                 InitialLoad.NONE,
-                keyKind.keyFormat().orElseThrow(),
+                keyFormat,
                 null,
                 WholeMapCalls.MEMORY,
                 EntryTtl.MEMORY,
@@ -194,13 +221,12 @@ class StatementVectorsTest {
 
     private void describe(GridMapConfig map, String written, ObjectNode statements) throws IOException {
         Table table = Tables.of(map);
-        // These digits are a key of every type.
-        RowAddress row = RowAddress.of(Verb.PUT, table, table.keyType().parse("0".repeat(31) + "5"), 7, "shard-1");
+        RowAddress row = RowAddress.of(Verb.PUT, table, key(table, 5), 7, "shard-1");
         ColumnValue value = row.check(value(table, written));
         ColumnValue expected = row.checkExpected(value(table, "[0]"));
         List<Key> keys = List.of(row.key());
 
-        RowAddress other = RowAddress.of(Verb.PUT, table, table.keyType().parse("0".repeat(31) + "6"), 9, "shard-1");
+        RowAddress other = RowAddress.of(Verb.PUT, table, key(table, 6), 9, "shard-1");
         for (Kind kind : Kind.values()) {
             DirectWrite write = new DirectWrite(
                     kind,
@@ -243,6 +269,15 @@ class StatementVectorsTest {
                     "long_key",
                     table.directWrites().write(List.of(new DirectCopy(put, DEADLINE, true, 1000)), MAX_SKEW));
         }
+    }
+
+    private static Object key(Table table, int digit) {
+        if (table.keyType() instanceof CompositeKeys) {
+            return CompositeKey.of(
+                    digit, digit, digit, "" + digit, new UUID(0, digit), "infinity", "infinity", "infinity");
+        }
+        // These digits are a key of every other type.
+        return table.keyType().parse("0".repeat(31) + digit);
     }
 
     private static Object value(Table table, String text) throws IOException {
