@@ -95,6 +95,23 @@ class TransferTest {
     }
 
     @Test
+    void what_mongoexport_writes_goes_into_a_json_map_and_idle_options_are_named() throws IOException {
+        String document = "{\"_id\":{\"$oid\":\"5ca4bbc7a2dd94ee5816238c\"},\"limit\":9000.50}";
+        String file = file("accounts.json", List.of(document)).toString();
+
+        assertThat(grid.grid("import", "documents", file, "--key-column", "_id", "--no-escapes", "--time-zone", "UTC")
+                        .expect(ExitCode.DONE)
+                        .err())
+                .contains("--no-escapes has no effect", "--time-zone has no effect");
+        assertThat(exported("documents", "accounts.ndjson", "5ca4bbc7"))
+                .containsExactly("{\"key\":\"5ca4bbc7a2dd94ee5816238c\",\"value\":" + document + "}");
+        assertThat(grid.grid("import", "kv", file, "--key-column", "_id")
+                        .expect(ExitCode.USAGE)
+                        .err())
+                .contains("value-format: json");
+    }
+
+    @Test
     void what_postgresql_copies_as_text_comes_in_as_it_was() throws Exception {
         List<String> values = List.of(
                 "",

@@ -10,6 +10,11 @@ public enum FileFormat {
     /** CSV whose cells are marked as text. An import recognises the marks by the header, so it reads both alike. */
     SPREADSHEET;
 
+    /** An import takes such a file for NDJSON, as mongoexport writes it. An export does not, because it is no single JSON text. */
+    public static boolean isNamedJson(String file) {
+        return Compression.withoutSuffix(file).toLowerCase(Locale.ROOT).endsWith(".json");
+    }
+
     /** Told by the file's name; empty if it doesn't tell. A standard stream has NDJSON. */
     public static Optional<FileFormat> ofName(String file) {
         String name = Compression.withoutSuffix(file).toLowerCase(Locale.ROOT);

@@ -44,6 +44,9 @@ public sealed interface Parsed {
     /** A Compact schema, which the entries after it may need. */
     record Schema(long line, long end, long nextLine, CompactSchema schema) implements Parsed {}
 
+    /** A row at which an option must say how the whole file is to be read. */
+    record Ambiguous(long line, long end, long nextLine, String reason) implements Parsed {}
+
     /** @param skippable whether it is certainly one row; if not, nobody can tell where the next row begins */
     record Malformed(long line, long end, long nextLine, String reason, boolean skippable) implements Parsed {}
 }

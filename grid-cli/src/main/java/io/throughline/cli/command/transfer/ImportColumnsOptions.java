@@ -54,9 +54,18 @@ final class ImportColumnsOptions {
                     + " 01/02/2026 is refused.")
     private @Nullable DateOrder dateOrder;
 
-    /** For an import that cannot use these options. */
-    void refuseAny() {
-        if (allColumns || !types.isEmpty() || !ignored.isEmpty() || decimalMark != null || dateOrder != null) {
+    boolean allColumns() {
+        return allColumns;
+    }
+
+    /** Whether a column may hold times, to which a zone applies. */
+    boolean hasTypes() {
+        return !types.isEmpty();
+    }
+
+    /** For an import that cannot use these options. JSON documents, one on each line, may have --all-columns. */
+    void refuseAny(boolean ofDocuments) {
+        if ((allColumns && !ofDocuments) || !types.isEmpty() || !ignored.isEmpty() || decimalMark != null || dateOrder != null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--all-columns, --column-type, --ignore-column, --decimal-mark and --date-order need a CSV file,"
@@ -73,7 +82,7 @@ final class ImportColumnsOptions {
             @Nullable ZoneId zone) {
         Spellings spellings = new Spellings(decimalMark, dateOrder, zone);
         Map<String, String> leftOut = new LinkedHashMap<>();
-        ignored.forEach(column -> leftOut.put(column, "named by --ignore-column"));
+        ignored.forEach(column -> leftOut.put(column, ColumnOptions.BY_OPTION));
         if (table == null) {
             if (types.isEmpty() && (decimalMark != null || dateOrder != null)) {
                 throw new CommandFailed(

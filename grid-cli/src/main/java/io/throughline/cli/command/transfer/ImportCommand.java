@@ -14,8 +14,10 @@ import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.LineLimit;
+import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.CsvOptions;
 import io.throughline.cli.transfer.csv.CsvOptions.ExpiryColumn;
+import io.throughline.cli.transfer.csv.NullMarkers;
 import io.throughline.cli.transfer.importing.EntryDecoder;
 import io.throughline.cli.transfer.importing.ExpiryDecoder;
 import io.throughline.cli.transfer.importing.ImportFile;
@@ -35,7 +37,11 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +66,7 @@ public @Command(
             "For a map on your own table, a CSV file may have one column for each column of the table, as psql's"
                     + " \\copy writes it. For a JSON map, name the keys' column with --key-column, and each row"
                     + " becomes a document. An empty cell without quotes is null.",
+            "With --key-column, each line of an NDJSON file is a whole document for a JSON map, as mongoexport writes it.",
             "An entry's expiry time is in the field expiresAt or the column expires_at, and needs a map with"
                     + " entry-ttl: row. Entries whose time has passed are left out and counted. An entry without times is"
                     + " permanent, also in a plain map that has a time to live.",
@@ -78,6 +85,8 @@ public @Command(
             "  ./grid import documents export.csv --key-column id --value-column body",
             "  ./grid import customers customers.csv --decimal-mark comma --date-order dmy",
             "  ./grid import documents wide.csv --key-column id --column-type price=number",
+            "  ./grid import orders orders.csv --null NULL",
+            "  ./grid import documents mongoexport.json --key-column _id",
             "  ./grid import kv from-windows.csv --encoding windows-1252",
             "  psql -c 'COPY t TO STDOUT (HEADER)' | ./grid import kv - --format csv --escapes",
             "  ./grid import kv big.ndjson.gz --skip-bad",
@@ -129,7 +138,7 @@ public @Command(
     @Option(
             names = "--key-column",
             paramLabel = "NAME",
-            description = "The CSV column that holds the keys. Default: key, or the key column of the map's table.")
+            description = "The CSV column or JSON field that holds the keys. Default: key, or the key column of the map's table.")
     private @Nullable String keyColumn;
 
     @Option(
@@ -175,8 +184,16 @@ public @Command(
     private @Nullable Boolean escapes;
 
     @Option(
+            names = "--null",
+            paramLabel = "TEXT",
+            description = "What the CSV file writes for NULL, such as NULL, NA, or '' for an empty cell. May be"
+                    + " repeated. A cell with quotes is text. Default: an empty cell, and the common markers"
+                    + " that the file shows to be NULL.")
+    private List<String> nulls = new ArrayList<>();
+
+    @Option(
             names = "--skip-null",
-            description = "Skip CSV rows whose value is empty and unquoted, which is how PostgreSQL writes NULL.")
+            description = "Skip CSV rows whose value is NULL: empty and unquoted, or as --null says.")
     private boolean skipNull;
 
     @Option(
@@ -235,7 +252,9 @@ public @Command(
 
     private int importFile() {
         Screen screen = Screen.of(spec.commandLine());
-        FileFormat wanted = Transfers.format(format, file, spec);
+        FileFormat wanted = format == null && FileFormat.isNamedJson(file.toString())
+                ? FileFormat.NDJSON
+                : Transfers.format(format, file, spec);
         if (expiryColumn != null && (ignoreExpiry || wanted == FileFormat.NDJSON)) {
             throw new CommandFailed(ExitCode.USAGE, "--expiry-column needs a CSV file, and excludes --ignore-expiry.");
         }
@@ -250,15 +269,16 @@ public @Command(
                 LineLimit.of(target.maxValueBytes(), Runtime.getRuntime().maxMemory());
         ExpiryDecoder expiry = expiry(running, table, wanted, screen);
         EntryDecoder decoder = decoder(table, expiry);
-        CsvOptions csv = csv(
-                running.config(),
-                target,
-                wanted != FileFormat.NDJSON && decoder.fileValues().isJson());
+        boolean ofJson = decoder.fileValues().isJson();
+        String keyField = wanted == FileFormat.NDJSON ? keyField(ofJson) : null;
+        CsvOptions csv = csv(running.config(), target, wanted != FileFormat.NDJSON && ofJson, keyField != null)
+                .with(nulls.isEmpty() || wanted == FileFormat.NDJSON ? null : NullMarkers.named(nulls));
+        warnOfIdleOptions(screen, wanted, table, csv, keyField != null);
         HazelcastInstance client = running.connect();
         try {
             running.requireStored(client, target.name());
             ImportJob job = new ImportJob(
-                    new ImportFile(file, wanted, encoding, decoder, csv, limit),
+                    new ImportFile(file, wanted, encoding, decoder, csv, limit, keyField),
                     client,
                     target,
                     new ImportJob.Options(inFlight, skipBad, restart, retryFor.duration()),
@@ -278,11 +298,54 @@ public @Command(
         return ExitCode.DONE.status();
     }
 
-    private CsvOptions csv(GridConfig config, GridMapConfig target, boolean isCsvOfJson) {
+    /** Returns null if the lines are entries, as in an export. Naming an export's own fields changes nothing, as in CSV. */
+    private @Nullable String keyField(boolean ofJson) {
+        boolean ofDocuments = keyColumn != null && (!keyColumn.equals("key") || columns.allColumns());
+        if (valueColumn != null && (ofDocuments || !valueColumn.equals("value"))) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "--value-column needs a CSV file. With --key-column alone, each line of NDJSON is a whole value.");
+        }
+        if (ofDocuments && !ofJson) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "With --key-column, each line of NDJSON is a JSON document. That needs a map with value-format:"
+                            + " json, or --value-format json for a map of any.");
+        }
+        return ofDocuments ? keyColumn : null;
+    }
+
+    /** Earlier releases accepted these options in every import, so they are not refused. */
+    private void warnOfIdleOptions(Screen screen, FileFormat wanted, Table table, CsvOptions csv, boolean ofDocuments) {
+        Map<String, String> idle = new LinkedHashMap<>();
+        if (wanted == FileFormat.NDJSON) {
+            List.of("--separator", "--escapes", "--null", "--skip-null")
+                    .forEach(option -> idle.put(option, "the file is read as NDJSON, and not as CSV"));
+        }
+        if (ofDocuments) {
+            idle.put("--ignore-expiry", "whole documents have no expiry times");
+        }
+        ColumnOptions cells = csv.columns();
+        boolean readsExpiry = table.has(Trait.ROW_ENDS) && !ignoreExpiry && !ofDocuments;
+        if (!readsExpiry && (cells == null || (cells.table() == null && !columns.hasTypes()))) {
+            idle.put("--time-zone", "this import reads neither expiry times nor columns of times");
+        }
+        if (!Files.isRegularFile(file)) {
+            idle.put("--restart", "an import from a pipe has no checkpoint");
+        }
+        idle.forEach((option, why) -> {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                String given = option.equals("--escapes") && Boolean.FALSE.equals(escapes) ? "--no-escapes" : option;
+                screen.sayRaw(given + " has no effect, because " + why);
+            }
+        });
+    }
+
+    private CsvOptions csv(GridConfig config, GridMapConfig target, boolean isCsvOfJson, boolean ofDocuments) {
         UserTableConfig table = target.userTable();
         boolean mayHaveColumns = isCsvOfJson && valueColumn == null && (table != null || keyColumn != null);
         if (!mayHaveColumns) {
-            columns.refuseAny();
+            columns.refuseAny(ofDocuments);
         }
         String usualKey = table == null || valueColumn == null
                 ? "key"

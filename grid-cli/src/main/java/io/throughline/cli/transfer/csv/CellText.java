@@ -44,6 +44,9 @@ record CellText(NumberText numbers, TimeText times) {
             return NULL;
         }
         try {
+            if (!holdsText(column, type) && NULLS.contains(Spaces.strip(text))) {
+                return NULL;
+            }
             return column.array() && type instanceof ArrayOf array
                     ? array(column.kind(), array, Spaces.strip(text))
                     : scalar(column.kind(), type, text);
@@ -54,16 +57,18 @@ record CellText(NumberText numbers, TimeText times) {
         }
     }
 
+    /** Whether a word such as NULL could be a value of the column. */
+    static boolean holdsText(Column column, SqlType type) {
+        Kind kind = column.kind();
+        return !column.array() && (kind == Kind.TEXT || (kind == Kind.OTHER && !type.isLocalized()));
+    }
+
     private SqlText values() {
         return new SqlText(numbers, times);
     }
 
     private String scalar(Kind kind, SqlType type, String cell) {
         String text = Spaces.strip(cell);
-        boolean mayBeAnyText = kind == Kind.TEXT || (kind == Kind.OTHER && !type.isLocalized());
-        if (!mayBeAnyText && NULLS.contains(text)) {
-            return NULL;
-        }
         return switch (kind) {
             case TEXT, OTHER, DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> JsonText.quoted(values().rewrite(type, cell));
             case UUID -> JsonText.quoted(text);
@@ -77,9 +82,6 @@ record CellText(NumberText numbers, TimeText times) {
     }
 
     private String array(Kind kind, ArrayOf type, String text) {
-        if (NULLS.contains(text)) {
-            return NULL;
-        }
         boolean withBounds = Literal.hasBounds(text);
         if (text.startsWith("[") && !withBounds) {
             return type.isLocalized() ? new JsonArrayText(values()).rewrite(type, checked(text)) : checked(text);

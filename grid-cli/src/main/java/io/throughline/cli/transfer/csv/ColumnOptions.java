@@ -26,6 +26,9 @@ public record ColumnOptions(
         Map<String, String> ignored,
         Spellings spellings) {
 
+    /** Why a column is left out that the user has named. */
+    public static final String BY_OPTION = "named by --ignore-column";
+
     /** The types that a user can give to a column. */
     public enum ColumnType {
         NUMBER(Kind.NUMERIC),

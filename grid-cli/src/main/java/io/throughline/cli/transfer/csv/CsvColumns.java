@@ -15,15 +15,20 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Makes a JSON document of each row of a CSV file that has one column for each field. Not thread-safe. */
 final class CsvColumns {
+
+    private static final Pattern MAY_BE_MARKER = Pattern.compile("[^\\d'\"\\p{Cntrl}]{1,12}|0000-00-00( 00:00:00)?");
+    private static final Set<Kind> WITH_NAN = Set.of(Kind.REAL, Kind.DOUBLE, Kind.NUMERIC);
 
     private final ColumnOptions options;
     private final CellText cells;
@@ -32,8 +37,13 @@ final class CsvColumns {
     /** By their places in the header. */
     private final Map<Integer, Column> written = new LinkedHashMap<>();
 
+    /** What --ignore-column names, and the header lacks. */
+    private final List<String> absent;
+
     private final List<Integer> unnamed = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final List<Integer> valuePlaces;
+    private final Set<String> saidMarkers = new HashSet<>();
     private boolean saidColumns;
     private boolean saidJsonNull;
 
@@ -52,6 +62,13 @@ final class CsvColumns {
         for (int place = 0; place < names.size(); place++) {
             add(place, names.get(place).text(), place == key);
         }
+        this.valuePlaces =
+                written.keySet().stream().filter(place -> place != key).toList();
+        this.absent = options.ignored().entrySet().stream()
+                .filter(ignored -> ignored.getValue().equals(ColumnOptions.BY_OPTION))
+                .map(Map.Entry::getKey)
+                .filter(ignored -> names.stream().noneMatch(name -> isSame(name.text(), ignored)))
+                .toList();
         Set<String> fields = new HashSet<>();
         for (Column column : written.values()) {
             if (!fields.add(column.field())) {
@@ -143,12 +160,66 @@ final class CsvColumns {
                 + "; rename it, or leave it out with --ignore-column");
     }
 
+    /** Returns the places of the columns that are imported, apart from the key's. */
+    List<Integer> valuePlaces() {
+        return valuePlaces;
+    }
+
+    String name(int place) {
+        return column(place).name();
+    }
+
+    boolean holdsText(int place) {
+        return CellText.holdsText(column(place), type(column(place)));
+    }
+
+    /** Whether the text is a common marker for NULL, and no value of the column's type. */
+    boolean isForeignMarker(int place, String text) {
+        if (!NullMarkers.isCommon(text) || holdsText(place)) {
+            return false;
+        }
+        return switch (text) {
+            case "NaN", "nan" -> column(place).array() || !WITH_NAN.contains(column(place).kind());
+            case CellText.NULL -> column(place).kind() != Kind.JSON;
+            default -> true;
+        };
+    }
+
+    private Column column(int place) {
+        return Objects.requireNonNull(written.get(place));
+    }
+
+    private SqlType type(Column column) {
+        return options.sqlTypes().getOrDefault(column.name(), SqlType.of(column));
+    }
+
+    /** Returns the row with an empty cell without quotes for each NULL, and for nothing else. */
+    List<CsvField> withNulls(List<CsvField> row, NullMarkers nulls, boolean escapes, Consumer<String> say) {
+        List<CsvField> cells = new ArrayList<>(row);
+        for (int place : valuePlaces) {
+            CsvField cell = row.get(place);
+            String text = Spaces.strip(cell.text());
+            if (nulls.match(cell, escapes)) {
+                cells.set(place, CsvField.NULL);
+            } else if (cell.equals(CsvField.NULL)) {
+                cells.set(place, new CsvField("", true));
+            } else if (!nulls.named() && isForeignMarker(place, text)) {
+                cells.set(place, CsvField.NULL);
+                if (saidMarkers.add(text)) {
+                    say.accept(text + " is read as NULL in '" + Excerpt.of(name(place))
+                            + "', and in every other column whose type has no such value");
+                }
+            }
+        }
+        return cells;
+    }
+
     /**
      * @param row as many cells as the header has, without padding
      * @param say takes what a user should know of the file
      * @throws IllegalArgumentException if a cell does not fit its column
      */
-    String document(List<CsvField> row, Consumer<String> say) {
+    String document(List<CsvField> row, boolean escapes, Consumer<String> say) {
         sayColumns(say);
         refuseExport(row);
         for (int place : unnamed) {
@@ -159,11 +230,23 @@ final class CsvColumns {
         }
         StringJoiner document = new StringJoiner(",", "{", "}");
         written.forEach((place, column) -> {
-            SqlType type = options.sqlTypes().getOrDefault(column.name(), SqlType.of(column));
-            document.add(JsonText.quoted(column.field()) + ":" + cells.json(column, type, row.get(place)));
+            document.add(JsonText.quoted(column.field()) + ":" + json(column, row.get(place), escapes));
             sayJsonNull(column, row.get(place), say);
         });
         return document.toString();
+    }
+
+    private String json(Column column, CsvField cell, boolean escapes) {
+        try {
+            return cells.json(column, type(column), cell);
+        } catch (IllegalArgumentException e) {
+            String text = Spaces.strip(cell.text());
+            if (!MAY_BE_MARKER.matcher(text).matches()) {
+                throw e;
+            }
+            throw new IllegalArgumentException(
+                    e.getMessage() + ". If it means NULL, pass " + NullMarkers.option(NullMarkers.spelling(cell, escapes)), e);
+        }
     }
 
     /** A table with the columns key and value has the header of an export, whose value is the whole row. */
@@ -196,6 +279,8 @@ final class CsvColumns {
             say.accept("Each row becomes a JSON document whose fields are strings. --column-type gives a column another"
                     + " type, as in --column-type price=number");
         }
+        absent.forEach(name ->
+                say.accept("--ignore-column has no effect for '" + name + "', because the header has no such column"));
         if (!leftOut.isEmpty()) {
             say.accept("These columns are not imported: " + String.join(", ", leftOut));
         }

@@ -8,6 +8,8 @@ import io.throughline.cli.transfer.Spaces;
  */
 record CsvField(String text, boolean quoted) {
 
+    static final CsvField NULL = new CsvField("", false);
+
     /** Neither quotes nor anything but spaces. */
     boolean isBlank() {
         return !quoted && Spaces.strip(text).isEmpty();

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipNull whether entries without a value, not even {@code ""}, are left out
  * @param expiryColumn null if no column is read as expiry times
  * @param columns null if the file must have a value column
+ * @param nulls null until the user or a survey of the file has told them
  */
 public record CsvOptions(
         String keyColumn,
@@ -20,7 +21,19 @@ public record CsvOptions(
         @Nullable Boolean escapes,
         boolean skipNull,
         @Nullable ExpiryColumn expiryColumn,
-        @Nullable ColumnOptions columns) {
+        @Nullable ColumnOptions columns,
+        @Nullable NullMarkers nulls) {
+
+    public CsvOptions(
+            String keyColumn,
+            String valueColumn,
+            @Nullable Character separator,
+            @Nullable Boolean escapes,
+            boolean skipNull,
+            @Nullable ExpiryColumn expiryColumn,
+            @Nullable ColumnOptions columns) {
+        this(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, null);
+    }
 
     public CsvOptions(
             String keyColumn,
@@ -30,6 +43,10 @@ public record CsvOptions(
             boolean skipNull,
             @Nullable ExpiryColumn expiryColumn) {
         this(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, null);
+    }
+
+    public CsvOptions with(@Nullable NullMarkers markers) {
+        return new CsvOptions(keyColumn, valueColumn, separator, escapes, skipNull, expiryColumn, columns, markers);
     }
 
     /** @param required whether a file without the column is refused */

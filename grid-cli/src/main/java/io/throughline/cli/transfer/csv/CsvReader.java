@@ -28,16 +28,54 @@ public final class CsvReader implements EntryReader {
     private final boolean skipNull;
     private final Consumer<String> say;
     private final BitSet saidLeftOut = new BitSet();
+    private final boolean escapes;
+
+    /** Is null unless the markers are decided row by row. */
+    private final @Nullable NullSurvey survey;
+
+    private NullMarkers nulls;
+    private boolean surveysOnly;
+    private boolean saidMarker;
     private boolean saidNull;
     private boolean saidQuotes;
     private boolean saidSpaces;
 
     /** @param say takes what a user should know of the file */
     public CsvReader(LineReader lines, CsvHeader header, boolean skipNull, Consumer<String> say) {
+        this(lines, header, skipNull, null, say);
+    }
+
+    /** @param nulls null if the rows have to tell them as they are read */
+    public CsvReader(
+            LineReader lines, CsvHeader header, boolean skipNull, @Nullable NullMarkers nulls, Consumer<String> say) {
+        CsvColumns columns = header.columns();
+        this.escapes = Boolean.TRUE.equals(header.escapes());
+        this.survey = nulls == null && columns != null ? new NullSurvey(columns, escapes, say) : null;
+        this.nulls = nulls == null ? NullMarkers.EMPTY_CELL : nulls;
         this.lines = lines;
         this.header = header;
         this.skipNull = skipNull;
         this.say = say;
+    }
+
+    /**
+     * Reads all rows below the header, and returns how they write NULL.
+     *
+     * @throws IllegalArgumentException if they leave that open
+     */
+    public static NullMarkers survey(LineReader lines, CsvHeader header, Consumer<String> say) throws IOException {
+        CsvReader reader = new CsvReader(lines, header, false, say);
+        NullSurvey survey = reader.survey;
+        if (survey == null) {
+            return NullMarkers.EMPTY_CELL;
+        }
+        reader.surveysOnly = true;
+        // The import itself reports the bad lines. Behind wrong quotes, nobody can tell which column a cell is in.
+        Parsed bad = reader.read();
+        while (bad instanceof Parsed.Malformed malformed && malformed.skippable()) {
+            bad = reader.read();
+        }
+        return survey.decide();
     }
 
     @Override
@@ -145,11 +183,20 @@ public final class CsvReader implements EntryReader {
         if (header.mayHaveEscapes() && (CsvFields.mayBeEscaped(keyText) || CsvFields.mayBeEscaped(valueText))) {
             return malformed(first, last, MAY_BE_ESCAPED);
         }
-        if (valueText.isEmpty() && !value.quoted()) {
+        if (nulls.named() && !key.isBlank() && nulls.match(key, escapes)) {
+            return nullKey(first, last, key);
+        }
+        if (nulls.match(new CsvField(valueText, value.quoted()), escapes)) {
             if (skipNull) {
                 return null;
             }
+            if (nulls.named()) {
+                return malformed(
+                        first, last, "the value is NULL, which a map cannot hold; --skip-null leaves such rows out");
+            }
             sayNull(first);
+        } else if (!nulls.named()) {
+            sayMarker(first, value);
         }
         if (header.mayHaveEscapes() && (key.needsNoQuotes() || value.needsNoQuotes())) {
             sayQuotes(first);
@@ -162,18 +209,18 @@ public final class CsvReader implements EntryReader {
                 header.content(valueText),
                 false,
                 false,
-                header.times(record.fields()));
+                times(record.fields()));
     }
 
     /** Reads a row whose columns together make the value. */
-    private Parsed row(Line first, Line last, List<CsvField> fields, String key, CsvColumns columns) {
+    private @Nullable Parsed row(Line first, Line last, List<CsvField> fields, String key, CsvColumns columns) {
         if (fields.get(header.key()).isBlank()) {
             return malformed(first, last, "the key is empty; every row needs one");
         }
         if (header.mayHaveEscapes() && fields.stream().map(CsvField::text).anyMatch(CsvFields::mayBeEscaped)) {
             return malformed(first, last, MAY_BE_ESCAPED);
         }
-        if (header.mayHaveEscapes() && fields.stream().anyMatch(CsvField::needsNoQuotes)) {
+        if (!surveysOnly && header.mayHaveEscapes() && fields.stream().anyMatch(CsvField::needsNoQuotes)) {
             sayQuotes(first);
         }
         List<CsvField> cells = new ArrayList<>();
@@ -181,12 +228,57 @@ public final class CsvReader implements EntryReader {
             CsvField field = fields.get(place);
             cells.add(new CsvField(header.padding().value(field, header.names().get(place)), field.quoted()));
         }
+        if (survey != null) {
+            survey.add(first.number(), cells);
+            if (surveysOnly) {
+                return null;
+            }
+            try {
+                nulls = survey.decide();
+            } catch (IllegalArgumentException e) {
+                return new Parsed.Ambiguous(
+                        first.number(), last.end(), last.number() + 1, String.valueOf(e.getMessage()));
+            }
+        }
+        if (nulls.match(cells.get(header.key()), escapes)) {
+            return nullKey(first, last, cells.get(header.key()));
+        }
         try {
-            String document = columns.document(cells, say);
+            cells = columns.withNulls(cells, nulls, escapes, say);
+            String document = columns.document(cells, escapes, say);
             return new Parsed.Entry(
-                    first.number(), last.end(), last.number() + 1, key, document, false, false, header.times(fields));
+                    first.number(), last.end(), last.number() + 1, key, document, false, false, times(cells));
         } catch (IllegalArgumentException e) {
             return malformed(first, last, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Parsed.Times times(List<CsvField> fields) {
+        return header.times(
+                header.expiry() < 0
+                        ? fields
+                        : fields.stream()
+                                .map(field -> nulls.match(field, escapes) ? CsvField.NULL : field)
+                                .toList());
+    }
+
+    private static Parsed nullKey(Line first, Line last, CsvField key) {
+        return malformed(
+                first,
+                last,
+                "the key is " + Excerpt.of(key.text()) + ", which means NULL in this file; quote it if it is text");
+    }
+
+    /** Exports write such text without quotes, and those of a map that expires have a column of times. */
+    private void sayMarker(Line line, CsvField value) {
+        if (saidMarker || header.origin() != CsvHeader.Origin.OTHER || header.expiry() >= 0) {
+            return;
+        }
+        String spelling = NullMarkers.spelling(value, escapes);
+        if (NullMarkers.isCommon(spelling)) {
+            say.accept("line " + line.number() + ": the value " + spelling + " is read as it stands, here and below."
+                    + " If it means NULL, " + NullMarkers.option(spelling) + " --skip-null leaves such rows out");
+            saidMarker = true;
         }
     }
 

@@ -23,10 +23,10 @@ final class MoneyText {
         boolean asServerWrites = text.contains(currency) && (mark < 0 ? 0 : amount.length() - mark - 1) == type.scale();
         String number = asServerWrites && numbers.mark() == null
                 ? new NumberText(serverHasComma ? DecimalMark.COMMA : DecimalMark.POINT, false).number(amount)
-                : numbers.unambiguous(amount);
+                : NumberText.withoutExponent(numbers.unambiguous(amount));
         if (!number.matches("-?\\d++(\\.\\d{0," + type.scale() + "}+0*+)?")) {
             throw new IllegalArgumentException(
-                    "money has at most " + type.scale() + " decimal places, and no exponent. Round the amount");
+                    "money has at most " + type.scale() + " decimal places. Round the amount, and write all its digits");
         }
         return (type.scale() == 0 ? number.replaceFirst("\\..*", "") : number).replace('.', serversMark);
     }

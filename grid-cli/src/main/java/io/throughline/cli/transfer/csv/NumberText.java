@@ -1,6 +1,7 @@
 package io.throughline.cli.transfer.csv;
 
 import io.throughline.cli.transfer.csv.Spellings.DecimalMark;
+import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,8 +19,10 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
 
     private static final Pattern WITH_POINT = pattern('.', ',');
     private static final Pattern WITH_COMMA = pattern(',', '.');
+    private static final Pattern MARK_BEFORE_DIGITS = Pattern.compile("\\d++[.,]\\d++");
     private static final Pattern NOT_DIGITS = Pattern.compile("\\D");
     private static final Pattern LEADING_ZEROS = Pattern.compile("^0+");
+    private static final Pattern SHORT_EXPONENT = Pattern.compile("[-\\d.]{1,100}[eE][-+]?\\d{1,3}");
     private static final Pattern ZERO_FRACTION = Pattern.compile("\\.0+$");
 
     /** Digits stand in groups of three, or as in India in groups of two before the last three. */
@@ -63,7 +66,7 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
     }
 
     String wholeNumber(String text) {
-        String number = ZERO_FRACTION.matcher(unambiguous(text)).replaceFirst("");
+        String number = ZERO_FRACTION.matcher(withoutExponent(unambiguous(text))).replaceFirst("");
         if (number.contains("e") || number.contains("E")) {
             throw new IllegalArgumentException("a spreadsheet drops digits when it writes a whole number with an"
                     + " exponent. Save the file with all digits");
@@ -72,6 +75,15 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
             throw new IllegalArgumentException("it is no whole number");
         }
         return number;
+    }
+
+    /** Writes 2.025E+03 as 2025. It leaves 2.03E+03 as it is, whose last digit may have been dropped. */
+    static String withoutExponent(String number) {
+        if (!SHORT_EXPONENT.matcher(number).matches()) {
+            return number;
+        }
+        BigDecimal value = new BigDecimal(number);
+        return value.scale() < 0 ? number : value.toPlainString();
     }
 
     private static Optional<String> read(Pattern spelling, String text) {
@@ -84,6 +96,10 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
         String whole = LEADING_ZEROS.matcher(digits).replaceFirst("");
         String fraction = number.group("fraction");
         String exponent = number.group("exponent");
+        // No program groups the digits before an exponent, so the only mark in 2.025E+01 begins a fraction.
+        if (exponent != null && fraction == null && MARK_BEFORE_DIGITS.matcher(number.group("whole")).matches()) {
+            return Optional.empty();
+        }
         return Optional.of((sign == null || sign.equals("+") ? "" : "-")
                 + (whole.isEmpty() ? "0" : whole)
                 + (fraction == null || fraction.isEmpty() ? "" : "." + fraction)

@@ -8,6 +8,7 @@ import io.throughline.cli.transfer.Checkpoint;
 import io.throughline.cli.transfer.ReadBefore;
 import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.CsvOptions;
+import io.throughline.cli.transfer.csv.NullMarkers;
 import io.throughline.cli.transfer.csv.Spellings;
 import io.throughline.mapstore.json.Json;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Where an import of this file into this map has come to. It counts only while everything before that place is as it was: a
@@ -70,6 +72,12 @@ final class ImportCheckpoint implements AutoCloseable {
         anyWritten = json.path("anyWritten").asBoolean(true);
         if (anyWritten) {
             refuseOtherSpellings(json.path("spellings"));
+            // Earlier versions read only an empty cell as NULL in a column of text.
+            String earlier = json.path("nulls").asText(options(NullMarkers.EMPTY_CELL));
+            if (!earlier.equals(nulls())) {
+                throw refused("is of an import that read its rows as with " + earlier + ", and this one would read"
+                        + " them as with " + nulls() + ".");
+            }
         }
         say.accept("going on from line " + position.line() + " (" + checkpoint.file() + "; --restart begins anew)");
         if (!json.has("before") && position.offset() > HEAD_BYTES) {
@@ -99,7 +107,18 @@ final class ImportCheckpoint implements AutoCloseable {
         return sameHead && before.isBeginOfLine(position.offset());
     }
 
+    private String nulls() {
+        return options(Objects.requireNonNullElse(file.csv().nulls(), NullMarkers.EMPTY_CELL));
+    }
+
+    private static String options(NullMarkers nulls) {
+        return nulls.spellings().stream().sorted().map(NullMarkers::option).collect(Collectors.joining(" "));
+    }
+
     private String columns() {
+        if (file.keyField() != null) {
+            return "documents with the key in " + file.keyField();
+        }
         String escapes = Boolean.TRUE.equals(file.csv().escapes()) ? ", with --escapes" : "";
         CsvOptions.ExpiryColumn expiry = file.csv().expiryColumn();
         String named = expiry != null && expiry.required() ? ", with --expiry-column " + expiry.name() : "";
@@ -147,6 +166,9 @@ final class ImportCheckpoint implements AutoCloseable {
     synchronized String restartAdvice(String error) {
         List<String> options = new ArrayList<>(List.of("--escapes", "--all-columns", "--value-column"));
         options.removeIf(option -> !error.contains(option));
+        if (anyWritten && error.contains("--null ")) {
+            options.add("--null");
+        }
         if (anyWritten && error.contains("--decimal-mark")) {
             boolean comma = spellings().path("--decimal-mark").asText().equals("comma");
             options.add("--decimal-mark " + (comma ? "point" : "comma"));
@@ -174,6 +196,7 @@ final class ImportCheckpoint implements AutoCloseable {
             checkpoint.write(Json.object()
                     .put("map", map)
                     .put("columns", columns())
+                    .put("nulls", nulls())
                     .put("before", before.digest(position.offset()))
                     .put("anyWritten", anyWritten)
                     .put("offset", position.offset())

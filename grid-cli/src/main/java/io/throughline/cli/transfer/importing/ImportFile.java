@@ -6,9 +6,12 @@ import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.LineLimit;
 import io.throughline.cli.transfer.LineReader;
 import io.throughline.cli.transfer.Utf8Stream;
+import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.CsvHeader;
 import io.throughline.cli.transfer.csv.CsvOptions;
 import io.throughline.cli.transfer.csv.CsvReader;
+import io.throughline.cli.transfer.csv.NullMarkers;
+import io.throughline.cli.transfer.ndjson.DocumentReader;
 import io.throughline.cli.transfer.ndjson.NdjsonReader;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file {@code -} for standard input
  * @param encoding null where the file's first bytes tell it
+ * @param keyField the field that holds the key, if each line of NDJSON is a whole document; else null
  */
 public record ImportFile(
         Path file,
@@ -35,7 +39,34 @@ public record ImportFile(
         @Nullable Charset encoding,
         EntryDecoder decoder,
         CsvOptions csv,
-        LineLimit limit) {
+        LineLimit limit,
+        @Nullable String keyField) {
+
+    public ImportFile(
+            Path file,
+            FileFormat format,
+            @Nullable Charset encoding,
+            EntryDecoder decoder,
+            CsvOptions csv,
+            LineLimit limit) {
+        this(file, format, encoding, decoder, csv, limit, null);
+    }
+
+    /**
+     * Reads a file that has one column for each field to its end, to decide how it writes NULL.
+     *
+     * @throws IllegalArgumentException if the file leaves that open, or its header does not fit
+     */
+    ImportFile surveyed(Consumer<String> say) throws IOException {
+        if (format == FileFormat.NDJSON || csv.columns() == null || csv.nulls() != null || isReadOnce()) {
+            return this;
+        }
+        try (InputStream in = open()) {
+            LineReader lines = new LineReader(in, 0, 1, limit);
+            NullMarkers nulls = CsvReader.survey(lines, CsvHeader.read(lines, csv), say);
+            return new ImportFile(file, format, encoding, decoder, csv.with(nulls), limit, keyField);
+        }
+    }
 
     private boolean isStandardInput() {
         return file.toString().equals("-");
@@ -84,7 +115,10 @@ public record ImportFile(
      */
     public EntryReader reader(InputStream in, Position from, Consumer<String> say) throws IOException {
         return switch (format) {
-            case NDJSON -> new NdjsonReader(goOn(in, from), decoder.fileKeys(), decoder.fileValues());
+            case NDJSON ->
+                keyField == null
+                        ? new NdjsonReader(goOn(in, from), decoder.fileKeys(), decoder.fileValues())
+                        : new DocumentReader(goOn(in, from), keyField, say);
             case CSV, SPREADSHEET -> csv(in, from, say);
         };
     }
@@ -92,13 +126,27 @@ public record ImportFile(
     private EntryReader csv(InputStream in, Position from, Consumer<String> say) throws IOException {
         if (from.offset() == 0) {
             LineReader lines = new LineReader(in, 0, 1, limit);
-            return new CsvReader(lines, CsvHeader.read(lines, csv), csv.skipNull(), say);
+            return rows(lines, CsvHeader.read(lines, csv), say);
         }
         CsvHeader header;
         try (InputStream again = open()) {
             header = CsvHeader.read(new LineReader(again, 0, 1, limit), csv);
         }
-        return new CsvReader(goOn(in, from), header, csv.skipNull(), say);
+        return rows(goOn(in, from), header, say);
+    }
+
+    private EntryReader rows(LineReader lines, CsvHeader header, Consumer<String> say) {
+        ColumnOptions columns = csv.columns();
+        if (columns != null && header.columns() == null) {
+            String why = " has no effect, because the value column holds whole documents";
+            if (columns.ignored().containsValue(ColumnOptions.BY_OPTION)) {
+                say.accept("--ignore-column" + why);
+            }
+            if (columns.spellings().zone() != null && header.expiry() < 0) {
+                say.accept("--time-zone" + why);
+            }
+        }
+        return new CsvReader(lines, header, csv.skipNull(), csv.nulls(), say);
     }
 
     private LineReader goOn(InputStream in, Position from) throws IOException {

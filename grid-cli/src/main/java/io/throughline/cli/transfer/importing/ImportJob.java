@@ -72,14 +72,14 @@ public final class ImportJob {
     /** @throws CommandFailed if it ended before the file did; the message says how to go on */
     public Report run() {
         long begun = System.nanoTime();
+        ImportFile surveyed = survey();
         try (InputStream in = file.open();
-                ImportCheckpoint checkpoint = new ImportCheckpoint(file, map)) {
-            size = file.verifiedSize();
+                ImportCheckpoint checkpoint = new ImportCheckpoint(surveyed, map)) {
             if (options.restart()) {
                 checkpoint.delete();
             }
             Position start = checkpoint.read(say).orElse(Position.START);
-            EntryReader entries = reader(in, start);
+            EntryReader entries = reader(surveyed, in, start);
             try (Importer importer = importer(start)) {
                 importAll(entries, importer, checkpoint);
                 checkpoint.delete();
@@ -94,6 +94,18 @@ public final class ImportJob {
             }
         } catch (IOException e) {
             throw unreadable(e, " Nothing was written.");
+        }
+    }
+
+    /** Finds out what must be known of the whole file before its first entry is written. */
+    private ImportFile survey() {
+        try {
+            size = file.verifiedSize();
+            return file.surveyed(say);
+        } catch (IOException e) {
+            throw unreadable(e, " Nothing was written.");
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailed(ExitCode.BAD_INPUT, file.file() + ", " + e.getMessage(), e);
         }
     }
 
@@ -152,9 +164,9 @@ public final class ImportJob {
                         ExitCode.FAILED, Sentence.of(file.file() + " can't be read: " + cause) + outcome, cause);
     }
 
-    private EntryReader reader(InputStream in, Position start) throws IOException {
+    private EntryReader reader(ImportFile surveyed, InputStream in, Position start) throws IOException {
         try {
-            return file.reader(in, start, say);
+            return surveyed.reader(in, start, say);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.BAD_INPUT, file.file() + ", " + e.getMessage(), e);
         }

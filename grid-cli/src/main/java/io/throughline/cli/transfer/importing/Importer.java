@@ -161,6 +161,8 @@ final class Importer implements AutoCloseable {
             }
         } else if (parsed instanceof Parsed.Schema schema) {
             register(schema, step, bytes);
+        } else if (parsed instanceof Parsed.Ambiguous ambiguous) {
+            stopAt(ambiguous.line(), ambiguous.reason(), "");
         } else if (parsed instanceof Parsed.Malformed malformed) {
             if (malformed.skippable()) {
                 bad(malformed.line(), malformed.reason(), step);

@@ -1,18 +1,16 @@
 package io.throughline.cli.transfer.ndjson;
 
-import com.fasterxml.jackson.core.JsonFactory;
+import static io.throughline.cli.transfer.ndjson.JsonLines.malformed;
+import static io.throughline.cli.transfer.ndjson.JsonLines.require;
+
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.JsonText;
 import io.throughline.cli.transfer.LineReader;
 import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Parsed;
-import io.throughline.cli.transfer.Spaces;
 import io.throughline.cli.transfer.TimeColumns;
 import io.throughline.mapstore.compact.CompactSchema;
 import io.throughline.mapstore.row.KeyType;
@@ -41,74 +39,25 @@ public final class NdjsonReader implements EntryReader {
 
     private static final int LONGEST_KEY = 4096;
 
-    /** The limit of the members, which refuse a deeper document with VALUE_JSON_INVALID. */
-    private static final int DEEPEST_VALUE = 500;
-
-    private static final String ONE_TO_A_LINE =
-            "Each entry is one line: jq -c . makes such lines of objects over several, jq -c '.[]' of an array";
-
-    /**
-     * Accepts every document that the members store. Jackson's table of field names is off, as it rejects a document with
-     * many names of one hash, and keeps names from line to line.
-     */
-    private final JsonFactory json = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNumberLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .maxNestingDepth(DEEPEST_VALUE + 1)
-                    .build())
-            .build();
-
-    private final LineReader lines;
+    private final JsonLines lines;
     private final KeyType keys;
     private final ValueType format;
 
     public NdjsonReader(LineReader lines, KeyType keys, ValueType format) {
-        this.lines = lines;
+        this.lines = new JsonLines(lines, 1);
         this.keys = keys;
         this.format = format;
     }
 
     @Override
     public @Nullable Parsed read() throws IOException {
-        Line line = lines.read();
-        while (line != null && line.isBlank()) {
-            line = lines.read();
-        }
-        return line == null ? null : parse(line);
-    }
-
-    private Parsed parse(Line line) {
-        if (!line.flaw().isEmpty()) {
-            return malformed(line, line.flaw());
-        }
-        String text = Spaces.strip(line.text());
-        try (JsonParser parser = json.createParser(text)) {
-            return entry(line, text, parser);
-        } catch (StreamConstraintsException tooDeep) {
-            return malformed(line, "the value is nested deeper than " + DEEPEST_VALUE + ", which the grid refuses");
-        } catch (JsonProcessingException e) {
-            return malformed(line, "not JSON" + flaw(e, line.text().indexOf(text)));
-        } catch (IOException | IllegalArgumentException e) {
-            return malformed(line, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Without what Jackson says to programmers: where in its source, and which of its features would let it pass. */
-    private static String flaw(JsonProcessingException e, int indent) {
-        String flaw = e.getOriginalMessage()
-                .replaceFirst("(?s)[:;]? *(\\((for|start|not rec|consider)|enable `|maybe a).*", "");
-        return flaw.startsWith("Unexpected end-of-input")
-                ? ": the line ends before the object does. " + ONE_TO_A_LINE
-                : " at column " + (indent + e.getLocation().getColumnNr()) + ": " + Excerpt.of(flaw);
+        return lines.read(this::entry);
     }
 
     private Parsed entry(Line line, String text, JsonParser parser) throws IOException {
         require(
                 parser.nextToken() == JsonToken.START_OBJECT,
-                "not a JSON object; expected {\"key\":\"…\",\"value\":…}. " + ONE_TO_A_LINE);
+                "not a JSON object; expected {\"key\":\"…\",\"value\":…}. " + JsonLines.ONE_TO_A_LINE);
         String key = null;
         String value = null;
         String expiresAt = null;
@@ -137,7 +86,8 @@ public final class NdjsonReader implements EntryReader {
                     return malformed(
                             line,
                             "'" + Excerpt.of(field) + "' is unknown; a line has 'key' and 'value', and may have '"
-                                    + EXPIRES_AT + "'");
+                                    + EXPIRES_AT + "'. If each line is a document for a JSON map, name its key's field with"
+                                    + " --key-column, and add --all-columns if that name is key");
                 }
                 require(value == null, "'" + field + "' comes beside another value");
                 anyValue = field.equals(ANY_VALUE);
@@ -211,22 +161,7 @@ public final class NdjsonReader implements EntryReader {
         return string(parser);
     }
 
-    /** Hazelcast's client would send half of a surrogate pair as a question mark, so no member could refuse it. */
     private static String string(JsonParser parser) throws IOException {
-        String text = parser.getText();
-        require(
-                text.codePoints().noneMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE),
-                "a string has half of a surrogate pair (an escape from D800 to DFFF), which is not text");
-        return text;
-    }
-
-    private static void require(boolean met, String otherwise) {
-        if (!met) {
-            throw new IllegalArgumentException(otherwise);
-        }
-    }
-
-    private static Parsed malformed(Line line, String reason) {
-        return new Parsed.Malformed(line.number(), line.end(), line.number() + 1, reason, true);
+        return JsonLines.wellFormed(parser.getText());
     }
 }

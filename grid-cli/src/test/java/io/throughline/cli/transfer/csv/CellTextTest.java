@@ -44,6 +44,9 @@ class CellTextTest {
             NUMERIC     | −1 234                       | -1234
             DOUBLE      | -Infinity                    | "-Infinity"
             BIGINT      | 007.0                        | 7
+            NUMERIC     | -2.025E+01                   | -2.025E+01
+            NUMERIC     | -2,025E+01                   | -2.025E+01
+            INTEGER     | 2.025E+03                    | 2025
             BIGINT      | NULL                         | null
             TEXT        | NULL                         | "NULL"
             BOOLEAN     | WAHR                         | true
@@ -78,6 +81,8 @@ class CellTextTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             NUMERIC     | 1.5              | does not fit --decimal-mark comma
+            NUMERIC     | 2.025E+01        | does not fit --decimal-mark comma
+            INTEGER     | 2,025E+01        | no whole number
             NUMERIC     | 5 €              | no number
             BIGINT      | 1,23457E+11      | drops digits
             INTEGER     | 1,5              | no whole number

@@ -72,6 +72,7 @@ class SqlTextTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             cost    | 12,50                                | 12.50
+            cost    | -2,025E+01                           | -20.25
             cost    | 1.200                                | 1200
             cost    | (1.200,5 $)                          | -1200.50
             costs   | {"12,50", 3,NULL}                    | {12.50,3,NULL}

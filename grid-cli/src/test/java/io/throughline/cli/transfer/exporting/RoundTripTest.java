@@ -88,6 +88,20 @@ class RoundTripTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void the_markers_for_null_stay_text(FileFormat format) throws IOException {
+        List<String> markers = List.of("NULL", "null", "\\N", "NA", "N/A", "#N/A", "None", "(null)", "\"NULL\"");
+        ValueType text = ValueType.of(ValueFormat.TEXT);
+        for (int round = 0; round < 50; round++) {
+            List<Map.Entry<String, String>> entries = IntStream.range(0, 10)
+                    .mapToObj(i -> Map.entry(any(markers), random.nextInt(4) == 0 ? text(1) : any(markers)))
+                    .toList();
+            EntryWriter writer = ExportJob.writer(format, KeyType.text(), text, TimeColumns.NONE, warning -> {});
+            check(writer, format, text, entries, false);
+        }
+    }
+
     @Test
     void serialized_objects_keep_every_byte() throws IOException {
         KeyType keys = KeyType.of(KeyFormat.ANY);

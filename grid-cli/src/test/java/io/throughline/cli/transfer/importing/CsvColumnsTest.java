@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.throughline.cli.shards.SqlType;
 import io.throughline.cli.transfer.FileFormat;
 import io.throughline.cli.transfer.Limits;
 import io.throughline.cli.transfer.LineReader;
@@ -114,6 +115,15 @@ class CsvColumnsTest {
     void a_point_before_three_digits_is_a_fraction_only_between_commas() throws IOException {
         assertThat(read("id;price\n1;1.234\n").get(0)).contains("--decimal-mark");
         assertThat(read("id,price\n1,\"1,5\"\n").get(0)).contains("--decimal-mark comma");
+    }
+
+    @Test
+    void a_number_with_an_exponent_has_no_groups_of_digits() throws IOException {
+        ColumnOptions cents = new ColumnOptions(
+                ITEMS, Map.of("price", SqlType.Special.SHORT_NUMERIC), List.of("id"), false, Map.of(), Map.of(), UNTOLD);
+
+        assertThat(read("id,price\n1,-2.025E+01\n", new CsvOptions("key", "value", null, null, false, null, cents)))
+                .containsExactly("1={\"price\":-2.025E+01}");
     }
 
     @Test

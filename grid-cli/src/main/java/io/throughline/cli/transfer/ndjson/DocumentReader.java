@@ -1,0 +1,74 @@
+package io.throughline.cli.transfer.ndjson;
+
+import static io.throughline.cli.transfer.ndjson.JsonLines.malformed;
+import static io.throughline.cli.transfer.ndjson.JsonLines.require;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.throughline.cli.transfer.EntryReader;
+import io.throughline.cli.transfer.Excerpt;
+import io.throughline.cli.transfer.LineReader;
+import io.throughline.cli.transfer.LineReader.Line;
+import io.throughline.cli.transfer.Parsed;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one JSON document from each line, as mongoexport writes them. The value is the line as it stands. Not thread-safe. */
+public final class DocumentReader implements EntryReader {
+
+    private static final int NAMED_FIELDS = 10;
+
+    private final JsonLines lines;
+    private final String keyField;
+    private final Consumer<String> say;
+    private final Set<String> kindsOfKeys = new HashSet<>();
+
+    /** @param keyField a field of the document itself, and not of an object in it */
+    public DocumentReader(LineReader lines, String keyField, Consumer<String> say) {
+        this.lines = new JsonLines(lines, 0);
+        this.keyField = keyField;
+        this.say = say;
+    }
+
+    @Override
+    public @Nullable Parsed read() throws IOException {
+        return lines.read(this::document);
+    }
+
+    private Parsed document(Line line, String text, JsonParser parser) throws IOException {
+        require(parser.nextToken() == JsonToken.START_OBJECT, "not a JSON object. " + JsonLines.ONE_TO_A_LINE);
+        DocumentKey key = null;
+        List<String> others = new ArrayList<>();
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String field = parser.currentName();
+            parser.nextToken();
+            if (field.equals(keyField)) {
+                require(key == null, "'" + field + "' comes a second time");
+                key = DocumentKey.read(field, text, parser);
+            } else {
+                parser.skipChildren();
+                if (others.size() < NAMED_FIELDS) {
+                    others.add(field);
+                }
+            }
+        }
+        require(parser.nextToken() == null, "something stands behind the object");
+        if (key == null) {
+            return malformed(
+                    line,
+                    "the document has no field '" + keyField + "'"
+                            + (others.isEmpty() ? "" : ", but has " + Excerpt.of(String.join(", ", others)))
+                            + ". Correct --key-column, or leave it out if the file is an export");
+        }
+        if (kindsOfKeys.add(key.kind()) && kindsOfKeys.size() == 2) {
+            say.accept("line " + line.number() + ": the key is " + key.kind() + ", unlike the keys above. Keys of"
+                    + " different types that are spelled alike become one key, and the last line wins");
+        }
+        return new Parsed.Entry(line.number(), line.end(), line.number() + 1, JsonLines.wellFormed(key.text()), text);
+    }
+}

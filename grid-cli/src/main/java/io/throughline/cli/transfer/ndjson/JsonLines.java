@@ -1,0 +1,102 @@
+package io.throughline.cli.transfer.ndjson;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.throughline.cli.transfer.Excerpt;
+import io.throughline.cli.transfer.LineReader;
+import io.throughline.cli.transfer.LineReader.Line;
+import io.throughline.cli.transfer.Parsed;
+import io.throughline.cli.transfer.Spaces;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Hands each line of a file to a JSON parser, and reports a line that is no JSON as malformed. Not thread-safe. */
+final class JsonLines {
+
+    /** The limit of the members, which refuse a deeper document with VALUE_JSON_INVALID. */
+    private static final int DEEPEST_VALUE = 500;
+
+    static final String ONE_TO_A_LINE =
+            "Each entry is one line: jq -c . makes such lines of objects over several, jq -c '.[]' of an array";
+
+    /**
+     * Accepts every document that the members store. Jackson's table of field names is off, as it rejects a document with
+     * many names of one hash, and keeps names from line to line.
+     */
+    private final JsonFactory json;
+
+    private final LineReader lines;
+
+    /** Reads one line, and throws an {@link IllegalArgumentException} if it is no entry. */
+    interface Form {
+        Parsed entry(Line line, String text, JsonParser parser) throws IOException;
+    }
+
+    /** @param wrappers how many objects a line has around the value */
+    JsonLines(LineReader lines, int wrappers) {
+        this.lines = lines;
+        this.json = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNestingDepth(DEEPEST_VALUE + wrappers)
+                    .build())
+            .build();
+    }
+
+    @Nullable Parsed read(Form form) throws IOException {
+        Line line = lines.read();
+        while (line != null && line.isBlank()) {
+            line = lines.read();
+        }
+        return line == null ? null : parse(line, form);
+    }
+
+    private Parsed parse(Line line, Form form) {
+        if (!line.flaw().isEmpty()) {
+            return malformed(line, line.flaw());
+        }
+        String text = Spaces.strip(line.text());
+        try (JsonParser parser = json.createParser(text)) {
+            return form.entry(line, text, parser);
+        } catch (StreamConstraintsException tooDeep) {
+            return malformed(line, "the value is nested deeper than " + DEEPEST_VALUE + ", which the grid refuses");
+        } catch (JsonProcessingException e) {
+            return malformed(line, "not JSON" + flaw(e, line.text().indexOf(text)));
+        } catch (IOException | IllegalArgumentException e) {
+            return malformed(line, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Without what Jackson says to programmers: where in its source, and which of its features would let it pass. */
+    private static String flaw(JsonProcessingException e, int indent) {
+        String flaw = e.getOriginalMessage()
+                .replaceFirst("(?s)[:;]? *(\\((for|start|not rec|consider)|enable `|maybe a).*", "");
+        return flaw.startsWith("Unexpected end-of-input")
+                ? ": the line ends before the object does. " + ONE_TO_A_LINE
+                : " at column " + (indent + e.getLocation().getColumnNr()) + ": " + Excerpt.of(flaw);
+    }
+
+    /** Hazelcast's client would send half of a surrogate pair as a question mark, so no member could refuse it. */
+    static String wellFormed(String text) {
+        require(
+                text.codePoints().noneMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE),
+                "a string has half of a surrogate pair (an escape from D800 to DFFF), which is not text");
+        return text;
+    }
+
+    static void require(boolean met, String otherwise) {
+        if (!met) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    static Parsed malformed(Line line, String reason) {
+        return new Parsed.Malformed(line.number(), line.end(), line.number() + 1, reason, true);
+    }
+}
