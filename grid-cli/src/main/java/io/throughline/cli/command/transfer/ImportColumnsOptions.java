@@ -65,7 +65,11 @@ final class ImportColumnsOptions {
 
     /** For an import that cannot use these options. JSON documents, one on each line, may have --all-columns. */
     void refuseAny(boolean ofDocuments) {
-        if ((allColumns && !ofDocuments) || !types.isEmpty() || !ignored.isEmpty() || decimalMark != null || dateOrder != null) {
+        if ((allColumns && !ofDocuments)
+                || !types.isEmpty()
+                || !ignored.isEmpty()
+                || decimalMark != null
+                || dateOrder != null) {
             throw new CommandFailed(
                     ExitCode.USAGE,
                     "--all-columns, --column-type, --ignore-column, --decimal-mark and --date-order need a CSV file,"

@@ -138,7 +138,8 @@ public @Command(
     @Option(
             names = "--key-column",
             paramLabel = "NAME",
-            description = "The CSV column or JSON field that holds the keys. Default: key, or the key column of the map's table.")
+            description =
+                    "The CSV column or JSON field that holds the keys. Default: key, or the key column of the map's table.")
     private @Nullable String keyColumn;
 
     @Option(

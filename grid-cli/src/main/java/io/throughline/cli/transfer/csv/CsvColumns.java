@@ -179,7 +179,8 @@ final class CsvColumns {
             return false;
         }
         return switch (text) {
-            case "NaN", "nan" -> column(place).array() || !WITH_NAN.contains(column(place).kind());
+            case "NaN", "nan" ->
+                column(place).array() || !WITH_NAN.contains(column(place).kind());
             case CellText.NULL -> column(place).kind() != Kind.JSON;
             default -> true;
         };
@@ -245,7 +246,9 @@ final class CsvColumns {
                 throw e;
             }
             throw new IllegalArgumentException(
-                    e.getMessage() + ". If it means NULL, pass " + NullMarkers.option(NullMarkers.spelling(cell, escapes)), e);
+                    e.getMessage() + ". If it means NULL, pass "
+                            + NullMarkers.option(NullMarkers.spelling(cell, escapes)),
+                    e);
         }
     }
 

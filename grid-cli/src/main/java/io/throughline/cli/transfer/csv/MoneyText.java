@@ -25,8 +25,8 @@ final class MoneyText {
                 ? new NumberText(serverHasComma ? DecimalMark.COMMA : DecimalMark.POINT, false).number(amount)
                 : NumberText.withoutExponent(numbers.unambiguous(amount));
         if (!number.matches("-?\\d++(\\.\\d{0," + type.scale() + "}+0*+)?")) {
-            throw new IllegalArgumentException(
-                    "money has at most " + type.scale() + " decimal places. Round the amount, and write all its digits");
+            throw new IllegalArgumentException("money has at most " + type.scale()
+                    + " decimal places. Round the amount, and write all its digits");
         }
         return (type.scale() == 0 ? number.replaceFirst("\\..*", "") : number).replace('.', serversMark);
     }

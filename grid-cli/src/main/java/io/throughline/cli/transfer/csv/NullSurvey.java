@@ -140,7 +140,9 @@ final class NullSurvey {
         }
         if (earlier == null && isNull) {
             say.accept(spelling + " is read as NULL in all columns, because "
-                    + (typed == null ? "the file's text has quotes" : "it cannot be a value in " + where(typed))
+                    + (amongQuoted || typed == null
+                            ? "the file's text has quotes"
+                            : "it cannot be a value in " + where(typed))
                     + ". Pass --null '' if it is text in " + where(text));
         } else if (earlier == null && !quoted) {
             say.accept(has(text, spelling) + ", which is read as text in all columns of text. Pass "

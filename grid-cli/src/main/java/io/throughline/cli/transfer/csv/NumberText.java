@@ -66,7 +66,8 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
     }
 
     String wholeNumber(String text) {
-        String number = ZERO_FRACTION.matcher(withoutExponent(unambiguous(text))).replaceFirst("");
+        String number =
+                ZERO_FRACTION.matcher(withoutExponent(unambiguous(text))).replaceFirst("");
         if (number.contains("e") || number.contains("E")) {
             throw new IllegalArgumentException("a spreadsheet drops digits when it writes a whole number with an"
                     + " exponent. Save the file with all digits");
@@ -97,7 +98,9 @@ record NumberText(@Nullable DecimalMark mark, boolean likePostgres) {
         String fraction = number.group("fraction");
         String exponent = number.group("exponent");
         // No program groups the digits before an exponent, so the only mark in 2.025E+01 begins a fraction.
-        if (exponent != null && fraction == null && MARK_BEFORE_DIGITS.matcher(number.group("whole")).matches()) {
+        if (exponent != null
+                && fraction == null
+                && MARK_BEFORE_DIGITS.matcher(number.group("whole")).matches()) {
             return Optional.empty();
         }
         return Optional.of((sign == null || sign.equals("+") ? "" : "-")

@@ -39,17 +39,18 @@ final class JsonLines {
     JsonLines(LineReader lines, int wrappers) {
         this.lines = lines;
         this.json = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNumberLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .maxNestingDepth(DEEPEST_VALUE + wrappers)
-                    .build())
-            .build();
+                .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxStringLength(Integer.MAX_VALUE)
+                        .maxNumberLength(Integer.MAX_VALUE)
+                        .maxNameLength(Integer.MAX_VALUE)
+                        .maxNestingDepth(DEEPEST_VALUE + wrappers)
+                        .build())
+                .build();
     }
 
-    @Nullable Parsed read(Form form) throws IOException {
+    @Nullable
+    Parsed read(Form form) throws IOException {
         Line line = lines.read();
         while (line != null && line.isBlank()) {
             line = lines.read();

@@ -86,7 +86,8 @@ public final class NdjsonReader implements EntryReader {
                     return malformed(
                             line,
                             "'" + Excerpt.of(field) + "' is unknown; a line has 'key' and 'value', and may have '"
-                                    + EXPIRES_AT + "'. If each line is a document for a JSON map, name its key's field with"
+                                    + EXPIRES_AT
+                                    + "'. If each line is a document for a JSON map, name its key's field with"
                                     + " --key-column, and add --all-columns if that name is key");
                 }
                 require(value == null, "'" + field + "' comes beside another value");

@@ -120,7 +120,13 @@ class CsvColumnsTest {
     @Test
     void a_number_with_an_exponent_has_no_groups_of_digits() throws IOException {
         ColumnOptions cents = new ColumnOptions(
-                ITEMS, Map.of("price", SqlType.Special.SHORT_NUMERIC), List.of("id"), false, Map.of(), Map.of(), UNTOLD);
+                ITEMS,
+                Map.of("price", SqlType.Special.SHORT_NUMERIC),
+                List.of("id"),
+                false,
+                Map.of(),
+                Map.of(),
+                UNTOLD);
 
         assertThat(read("id,price\n1,-2.025E+01\n", new CsvOptions("key", "value", null, null, false, null, cents)))
                 .containsExactly("1={\"price\":-2.025E+01}");
