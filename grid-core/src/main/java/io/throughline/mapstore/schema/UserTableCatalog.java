@@ -42,7 +42,7 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
      * @param computed whether PostgreSQL refuses a value for the column
      * @param unique whether an index keeps this column alone unique at all times
      * @param primary the column's place in the primary key, counted from 1, or 0
-     * @param deferrable whether the primary key is
+     * @param laxPrimary whether the primary key is deferrable, or lacks its index on a partition
      * @param canCollide whether the column is part of a unique index or of an exclusion constraint
      */
     record Attribute(
@@ -57,7 +57,7 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
             boolean deterministic,
             boolean unique,
             int primary,
-            boolean deferrable,
+            boolean laxPrimary,
             boolean canCollide,
             BaseType type) {}
 
@@ -98,7 +98,7 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
                 (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p'),
                 EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey)),
                 (SELECT nspname FROM pg_namespace WHERE oid = typnamespace), typname, typtype = 'e',
-                EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND condeferrable)
+                EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisprimary AND NOT (indimmediate AND indisvalid))
             FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
             ORDER BY attnum, depth DESC""".formatted(SEQUENCES);
 

@@ -130,9 +130,9 @@ final class UserTableFit {
                 .toList();
         refuseIf(primary.isEmpty(), "has no primary key. Name a unique column with key-column");
         refuseIf(
-                primary.size() > 1 && primary.get(0).deferrable(),
-                "has a deferrable primary key, so a key can occur twice for a while. Create it again without DEFERRABLE,"
-                        + " or name a unique column with key-column");
+                primary.size() > 1 && primary.get(0).laxPrimary(),
+                "has a deferrable primary key, or one that lacks its index on a partition, so a key can occur twice."
+                        + " Create it again without DEFERRABLE and without ONLY, or name a unique column with key-column");
         return primary;
     }
 

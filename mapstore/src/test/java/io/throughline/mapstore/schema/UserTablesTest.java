@@ -42,6 +42,9 @@ class UserTablesTest {
                 CREATE TABLE keyless (id integer);
                 CREATE TABLE pairs (a integer, b integer, PRIMARY KEY (a, b));
                 CREATE TABLE deferred (a integer, b integer, PRIMARY KEY (a, b) DEFERRABLE);
+                CREATE TABLE unfinished (a integer NOT NULL, b integer NOT NULL) PARTITION BY RANGE (a);
+                CREATE TABLE without_index PARTITION OF unfinished DEFAULT;
+                ALTER TABLE ONLY unfinished ADD PRIMARY KEY (a, b);
                 CREATE TABLE priced (a integer, b numeric, PRIMARY KEY (a, b));
                 CREATE TABLE guarded (id integer PRIMARY KEY);
                 ALTER TABLE guarded ENABLE ROW LEVEL SECURITY;
@@ -81,6 +84,7 @@ class UserTablesTest {
             table: shop.mails                             | citext. A key must be
             table: shop.keyless                           | has no primary key
             table: shop.deferred                          | has a deferrable primary key
+            table: shop.unfinished                        | lacks its index on a partition
             table: shop.priced                            | 'b' of type numeric. A key must be
             table: shop.pairs, key-column: a              | without a unique index
             table: shop.guarded                           | has row-level security

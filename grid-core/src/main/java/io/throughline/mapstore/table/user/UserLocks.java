@@ -13,8 +13,12 @@ record UserLocks(UserLayout layout) implements Table.Locks {
         return Sql.of(layout.forKeys("target.xmax::text", "")).withArray(layout.keyType(), List.of(key));
     }
 
+    /** {@link UserLayout#forKeys} would not do. It may have a DISTINCT, with which PostgreSQL refuses a locking clause. */
     @Override
     public Sql rows(List<Key> keys) {
-        return Sql.of(layout.forKeys(layout.readKey(), "")).withArray(layout.keyType(), keys);
+        return Sql.of("SELECT batch.key FROM unnest(?::" + layout.keyParameter()
+                        + "[]) AS batch (key), LATERAL (SELECT FROM " + layout.table() + " WHERE "
+                        + layout.key().is("batch.key") + " OFFSET 0) AS found")
+                .withArray(layout.keyType(), keys);
     }
 }
