@@ -9,6 +9,7 @@ import com.hazelcast.core.HazelcastJsonValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.users.UserRight;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -64,10 +66,11 @@ class SecureGridTest {
           copied: {value-format: text, read-from: standby}
           shouted: {value-format: text}
           people: {table: shop.people, shard: shard-1, value-format: json, outside-writes: seen-at-once}
+          visits: {table: shop.visits, shard: shard-1, value-format: json, outside-writes: seen-at-once}
           wages: {table: office.wages, shard: shard-1, value-format: json}
         """;
-    private static final List<String> GRANTED =
-            List.of("kv", "objects", "orders-*", "plain_rows", "codes", "watched", "copied", "shouted", "people");
+    private static final List<String> GRANTED = List.of(
+            "kv", "objects", "orders-*", "plain_rows", "codes", "watched", "copied", "shouted", "people", "visits");
 
     record Point(int x, int y) {}
 
@@ -97,9 +100,10 @@ class SecureGridTest {
         secure = closedAtTheEnd(new SecureDatabase(database));
         database.execute("shard-1", """
             CREATE SCHEMA shop CREATE TABLE people (id bigint PRIMARY KEY, name text, number serial);
+            CREATE TABLE shop.visits (person bigint, day date, note text, PRIMARY KEY (person, day));
             CREATE SCHEMA office CREATE TABLE wages (id bigint PRIMARY KEY, amount int);
             GRANT USAGE ON SCHEMA shop, office TO throughline, throughline_owner;
-            GRANT ALL ON shop.people, shop.people_number_seq, office.wages TO throughline, throughline_owner""");
+            GRANT ALL ON shop.people, shop.visits, shop.people_number_seq, office.wages TO throughline, throughline_owner""");
         grid = closedAtTheEnd(EmbeddedGrid.start(
                 database, 1, yaml -> yaml + MAPS + secure.yaml("mode: require") + TestClient.PATIENT));
         GridConfig config = Throughline.of(grid.member(0)).orElseThrow().config();
@@ -193,6 +197,11 @@ class SecureGridTest {
         }
         assertOnlyTheWriterWrites("objects", Point.class, new Point(1, 2), new Point(3, 4));
         assertOnlyTheWriterWrites("people", Long.class, 1L, new HazelcastJsonValue("{\"name\": \"Ada\"}"));
+        assertOnlyTheWriterWrites(
+                "visits",
+                String.class,
+                CompositeKey.of(1, LocalDate.of(2026, 1, 31)),
+                new HazelcastJsonValue("{\"note\": \"first\"}"));
         assertThat(writer.map("codes")
                         .putIfAbsent("brief", "value", Duration.ofHours(1))
                         .applied())

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.throughline.client.ResilientGrid;
+import io.throughline.client.ResilientMap;
+import io.throughline.client.ServedBy;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.attempt.AttemptEnvelope;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -19,8 +23,10 @@ import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserTableAttemptsTest {
 
-    private static final String MAPS = Shop.map("users") + Shop.map("tickets");
+    private static final String MAPS = Shop.map("users") + Shop.map("tickets") + Shop.map("seats") + Shop.map("links");
 
     /** Within {@code attempts.max-clock-skew}, and long enough for a slow machine. */
     private static final Duration LONG = Duration.ofSeconds(50);
@@ -56,6 +62,8 @@ class UserTableAttemptsTest {
                     INITIALLY DEFERRED FOR EACH ROW WHEN (NEW.name = 'undo') EXECUTE FUNCTION undo();
                 CREATE FUNCTION unready() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE object_not_in_prerequisite_state; END';
                 CREATE TRIGGER unready BEFORE INSERT ON users FOR EACH ROW WHEN (NEW.name = 'unready') EXECUTE FUNCTION unready();
+                CREATE TABLE seats (show timestamptz, seat text, name text CHECK (name <> 'bad'), PRIMARY KEY (show, seat));
+                CREATE TABLE links (source integer, target integer, PRIMARY KEY (source, target));
                 CREATE TABLE tickets (id serial PRIMARY KEY)""");
         grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS);
         config = database.config(database.yaml() + MAPS);
@@ -171,6 +179,98 @@ class UserTableAttemptsTest {
     @Test
     void an_error_that_would_pass_on_a_table_of_ours_is_not_retried_until_the_timeout() {
         assertThatThrownBy(() -> plain.set(7L, named("unready"))).hasMessageContainingAll("DATABASE_REFUSED", "55000");
+    }
+
+    private static String seat(int show, String seat) {
+        return CompositeKey.of(Instant.EPOCH.plusSeconds(show), seat);
+    }
+
+    private List<String> seats(String pattern) {
+        return shop.query(
+                "SELECT concat(extract(epoch FROM show)::integer, seat, ' ', name) FROM shop.seats WHERE seat ~ '"
+                        + pattern + "' ORDER BY 1");
+    }
+
+    private ResilientGrid openResilient() {
+        GridDatabase database = shop.database();
+        return ResilientGrid.open(
+                grid.member(0), database.settings("fallback: {cache-timeout: 30s}\n" + database.yaml() + MAPS));
+    }
+
+    @Test
+    void every_call_of_the_resilient_map_reaches_only_the_rows_of_its_composite_keys() {
+        try (ResilientGrid resilient = openResilient()) {
+            ResilientMap<HazelcastJsonValue> seats = resilient.map("seats");
+
+            assertThat(seats.put(seat(1, "a"), named("put"))).isEqualTo(ServedBy.CACHE);
+            seats.putAll(Map.of(seat(1, "b"), named("all"), seat(2, "a"), named("all")));
+            assertThat(seats.getAll(List.of(seat(1, "a"), seat(2, "b"))).values())
+                    .filteredOn(reading -> reading.value() != null)
+                    .hasSize(1);
+            assertThat(seats.putIfAbsent(seat(2, "b"), named("absent")).applied())
+                    .isTrue();
+            assertThat(seats.putIfAbsent(seat(2, "b"), named("again")).applied())
+                    .isFalse();
+            assertThat(seats("[ab]")).containsExactly("1a put", "1b all", "2a all", "2b absent");
+
+            seats.putAllDirect(Map.of(seat(1, "a"), named("direct"), seat(2, "b"), named("direct")));
+            HazelcastJsonValue row =
+                    Objects.requireNonNull(seats.get(seat(2, "b")).value());
+            assertThat(seats.replace(seat(1, "b"), row, named("wrong")).applied())
+                    .isFalse();
+            assertThat(seats.replace(seat(2, "b"), row, named("replaced")).applied())
+                    .isTrue();
+            seats.remove(seat(2, "a"));
+            assertThat(seats("[ab]")).containsExactly("1a direct", "1b all", "2b replaced");
+
+            assertThat(seats.putEach(Map.of(seat(1, "b"), named("bad"), seat(2, "a"), named("each"))))
+                    .allSatisfy((key, outcome) ->
+                            assertThat(outcome.failure() != null).isEqualTo(key.equals(seat(1, "b"))));
+            assertThat(seats.getEach(List.of(seat(2, "a"))).values())
+                    .singleElement()
+                    .satisfies(outcome ->
+                            assertThat(outcome.orThrow().value()).asString().contains("each"));
+            String misspelt = seat(1, "a").replace(", ", ",");
+            assertThatThrownBy(() -> seats.remove(misspelt)).hasMessageContainingAll("KEY_INVALID", seat(1, "a"));
+            assertThatThrownBy(() -> seats.putAllDirect(Map.of(misspelt, named("x"))))
+                    .hasMessageContainingAll("KEY_INVALID", seat(1, "a"));
+            assertThat(seats("[ab]")).containsExactly("1a direct", "1b all", "2a each", "2b replaced");
+        }
+    }
+
+    @Test
+    void the_guard_of_a_composite_key_stops_only_the_late_attempts_of_that_key() {
+        DirectMap seats = shards.map("seats", String.class);
+        IMap<String, Object> members = grid.member(0).getMap("seats");
+        SentAttempt late = seats.put(seat(3, "x"), named("late")).attempt(LONG.minusSeconds(1));
+        DirectOperation beside = seats.put(seat(3, "y"), named("first"));
+        SentAttempt taken = beside.attempt(LONG.minusSeconds(1));
+        DirectOperation remove = seats.remove(seat(3, "x"));
+        run(remove, remove.attempt(LONG));
+
+        assertThatThrownBy(() -> members.set(seat(3, "x"), new AttemptEnvelope(late.attempt(), named("late"))))
+                .hasMessageContaining("ATTEMPT_OVERTAKEN");
+        members.set(seat(3, "y"), new AttemptEnvelope(taken.attempt(), named("first")));
+        members.set(seat(3, "y"), named("later"));
+
+        assertThat(run(beside, taken).applied()).isTrue();
+        assertThat(seats("[xy]")).containsExactly("3y later");
+    }
+
+    @Test
+    void every_kind_of_direct_write_works_on_a_link_table() {
+        DirectMap links = shards.map("links", String.class);
+        HazelcastJsonValue row = json("{'source':1,'target':2}");
+
+        assertThat(run(links.putIfAbsent("[1, 2]", json("{}"))).applied()).isTrue();
+        assertThat(run(links.putIfAbsent("[1, 2]", json("{}")))).isEqualTo(new DirectOutcome(false, row));
+        assertThat(run(links.replace("[1, 2]", row, json("{}"))).applied()).isTrue();
+        assertThat(run(links.replace("[2, 1]", row, json("{}"))).applied()).isFalse();
+        run(links.put("[1, 2]", row));
+        run(links.put("[1, 1]", json("{}")));
+        run(links.remove("[1, 2]"));
+
+        assertThat(shop.query("SELECT concat(source, target) FROM shop.links")).containsExactly("11");
     }
 
     @Test

@@ -13,6 +13,7 @@ import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.Sending;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.FeedStatus;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -23,6 +24,8 @@ import io.throughline.mapstore.table.ChangeNotes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +61,8 @@ class ChangeFeedTest {
             + "  brief: {value-format: text, outside-writes: seen-at-once, keep-for: 6s}\n"
             + "  watched: {value-format: text, outside-writes: seen-at-once}\n"
             + "  'carts-*': {key-format: any, value-format: text, schema: carts, " + KEPT + "}\n"
-            + Stream.of("parents", "children", "parts", "emptied", "switched", "hidden")
+            + Shop.map("preloaded", KEPT, "initial-load: all")
+            + Stream.of("parents", "children", "parts", "emptied", "switched", "hidden", "visits", "stays")
                     .map(table -> Shop.map(table, KEPT))
                     .collect(Collectors.joining());
 
@@ -77,6 +81,13 @@ class ChangeFeedTest {
                 CREATE TABLE emptied (LIKE parents INCLUDING ALL);
                 CREATE TABLE switched (LIKE parents INCLUDING ALL);
                 CREATE TABLE hidden (LIKE parents INCLUDING ALL);
+                CREATE TABLE visits (
+                    guest text, day date, local timestamp, instant timestamptz, name text, PRIMARY KEY (guest, day, local, instant));
+                CREATE TABLE stays (LIKE visits INCLUDING ALL) PARTITION BY RANGE (instant);
+                CREATE TABLE early_stays PARTITION OF stays FOR VALUES FROM (MINVALUE) TO ('2026-02-04Z');
+                CREATE TABLE late_stays PARTITION OF stays DEFAULT;
+                CREATE TABLE preloaded (store integer, item integer, PRIMARY KEY (store, item));
+                INSERT INTO preloaded SELECT n % 7, n / 7 FROM generate_series(0, 69) AS n;
                 GRANT USAGE ON SCHEMA shop TO throughline_owner;
                 GRANT TRIGGER ON ALL TABLES IN SCHEMA shop TO throughline_owner""");
         grid = EmbeddedGrid.start(database, 2, yaml -> "partitions: 23\n" + yaml + MAPS);
@@ -151,6 +162,44 @@ class ChangeFeedTest {
 
         keys.forEach(key -> awaitValue(words, key, key.equals("deleted") ? null : "new"));
         awaitValue(carts, 7L, "new");
+    }
+
+    /** It runs first, because other tests make the members drop their entries. */
+    @Test
+    @Tag("soak")
+    @Order(0)
+    void rows_with_composite_keys_are_in_memory_from_the_start() {
+        IMap<String, HazelcastJsonValue> preloaded = member.getMap("preloaded");
+
+        await().atMost(PATIENCE)
+                .until(() -> IntStream.range(0, 70).allMatch(n -> endOf(preloaded, CompositeKey.of(n % 7, n / 7)) > 0));
+    }
+
+    /** The trigger prints the key in the writer's session. */
+    @Test
+    void sql_that_changes_a_part_of_a_key_is_seen_whatever_its_session_prints() {
+        LocalDate day = LocalDate.of(2026, 2, 3);
+        Instant instant = Instant.parse("2026-02-03T23:30:00.25Z");
+        String old = CompositeKey.of("é\"\n", day, day.atTime(4, 5), instant);
+        String moved = CompositeKey.of("é\"\n", day, day.atTime(4, 5), instant.plusSeconds(3_600));
+        String foreign = "SET DateStyle = 'SQL, DMY'; SET TimeZone = 'Asia/Kathmandu'; ";
+        List<IMap<String, HazelcastJsonValue>> maps = List.of(member.getMap("visits"), member.getMap("stays"));
+        for (IMap<String, HazelcastJsonValue> map : maps) {
+            map.set(old, Shop.json("{'name':'old'}"));
+        }
+        for (IMap<String, HazelcastJsonValue> map : maps) {
+            awaitKept(map, old);
+            // The driver closes a connection whose DateStyle stays changed.
+            shop.execute("DO $$ BEGIN " + foreign + "UPDATE shop." + map.getName()
+                    + " SET instant = instant + interval '1 hour' WHERE name = 'old'; RESET DateStyle; END $$");
+            assertThat(shop.query("SELECT cardinality(keys) FROM throughline.change WHERE strpos(table_name, '"
+                            + map.getName() + "') > 0"))
+                    .as("keys of the notes, without which members would drop the whole map")
+                    .containsOnly("1");
+
+            awaitValue(map, old, null);
+            assertThat(map.get(moved)).isNotNull();
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.throughline.mapstore.table.user;
 import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
@@ -20,6 +21,8 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.partition.PartitionService;
 import com.hazelcast.query.Predicate;
 import com.hazelcast.query.Predicates;
+import com.hazelcast.transaction.TransactionContext;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
@@ -28,7 +31,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -95,6 +101,16 @@ class UserTableTest {
             CREATE TABLE parts_0 PARTITION OF parts FOR VALUES WITH (MODULUS 2, REMAINDER 0);
             CREATE TABLE parts_1 PARTITION OF parts FOR VALUES WITH (MODULUS 2, REMAINDER 1);
             CREATE VIEW seen AS SELECT * FROM (VALUES (1, 'one'), (2, 'two'), (2, 'zwei')) AS row (id, name);
+            CREATE TABLE stock (
+                store integer, item text, amount integer DEFAULT 1 CHECK (amount >= 0), PRIMARY KEY (store, item));
+            CREATE TABLE listed (LIKE stock INCLUDING ALL);
+            CREATE TABLE copied (LIKE stock INCLUDING ALL);
+            CREATE TABLE readings (sensor smallint, at timestamptz, level integer, PRIMARY KEY (at, sensor)) PARTITION BY RANGE (at);
+            CREATE TABLE january PARTITION OF readings FOR VALUES FROM ('2026-01-01Z') TO ('2026-02-01Z');
+            CREATE TABLE february PARTITION OF readings FOR VALUES FROM ('2026-02-01Z') TO ('2026-03-01Z');
+            CREATE TABLE shifts (day date, begins timestamp(0), code varchar(2), PRIMARY KEY (day, begins, code));
+            CREATE TABLE likes (person bigint, post uuid, PRIMARY KEY (person, post));
+            CREATE TABLE invoices (tenant text, number serial, title text, PRIMARY KEY (tenant, number));
             CREATE TABLE frozen AS SELECT 1 AS id;
             ALTER TABLE frozen ADD PRIMARY KEY (id);
             CREATE TABLE accounts (id integer PRIMARY KEY, balance integer);
@@ -118,6 +134,13 @@ class UserTableTest {
             + Shop.map("parts")
             + Shop.map("seen", "key-column: id")
             + Shop.map("frozen", "read-only: true")
+            + Shop.map("stock")
+            + Shop.map("listed")
+            + Shop.map("copied", "read-from: standby")
+            + Shop.map("readings")
+            + Shop.map("shifts", "value-format: columns")
+            + Shop.map("likes")
+            + Shop.map("invoices")
             + Shop.map("accounts")
             + Shop.map("changing")
             + Shop.map("widened", "value-format: columns")
@@ -538,6 +561,291 @@ class UserTableTest {
 
         assertThatThrownBy(() -> client.getMap("wide").set(1, json("{'small':'b'}")))
                 .hasMessageContainingAll("[UNKNOWN VALUE_TOO_LARGE]", "was written");
+    }
+
+    private static String stock(int store, String item, int amount) {
+        return "{'store':%d,'item':'%s','amount':%d}".formatted(store, item, amount);
+    }
+
+    /** Adds one to the amount, and removes a row whose amount is 0. */
+    public static final class Restock implements EntryProcessor<String, HazelcastJsonValue, Boolean>, DataSerializable {
+
+        @Override
+        @SuppressWarnings("NullAway") // Hazelcast removes an entry that is set to null.
+        public Boolean process(Map.Entry<String, HazelcastJsonValue> entry) {
+            int amount = Integer.parseInt(entry.getValue().getValue().replaceAll(".*:|}", ""));
+            entry.setValue(amount == 0 ? null : json("{'amount':" + (amount + 1) + "}"));
+            return true;
+        }
+
+        @Override
+        public void writeData(ObjectDataOutput out) {}
+
+        @Override
+        public void readData(ObjectDataInput in) {}
+    }
+
+    private List<String> stockOf(int firstStore, int lastStore) {
+        return shop.query("SELECT concat(store, item, amount) FROM shop.stock WHERE store BETWEEN %d AND %d ORDER BY 1"
+                .formatted(firstStore, lastStore));
+    }
+
+    /** Each call names one diagonal of a square of rows, so a comparison of each part by itself would also reach the other. */
+    @Test
+    void processors_and_transactions_reach_only_the_rows_of_their_composite_keys() {
+        IMap<String, HazelcastJsonValue> stock = client.getMap("stock");
+        shop.execute("INSERT INTO shop.stock VALUES (1, 'a'), (1, 'b'), (2, 'a'), (2, 'b')");
+        Set<String> diagonal = Set.of(CompositeKey.of(1, "a"), CompositeKey.of(2, "b"));
+
+        assertThat(stock.getAll(diagonal)).containsOnlyKeys(diagonal);
+        shop.execute("UPDATE shop.stock SET amount = 5 WHERE (store, item) = (2, 'b')");
+        stock.executeOnKeys(diagonal, new Restock());
+        stock.executeOnKey(CompositeKey.of(1, "a"), new Restock());
+        assertThat(stockOf(1, 2)).containsExactly("1a3", "1b1", "2a1", "2b6");
+
+        TransactionContext undone = client.newTransactionContext();
+        undone.beginTransaction();
+        diagonal.forEach(undone.getMap("stock")::delete);
+        undone.rollbackTransaction();
+        client.executeTransaction(context -> {
+            context.getMap("stock").put(CompositeKey.of(1, "b"), json("{'amount':0}"));
+            context.getMap("stock").put(CompositeKey.of(2, "c"), json("{}"));
+            return context.getMap("stock").remove(CompositeKey.of(2, "a"));
+        });
+        assertThat(stockOf(1, 2)).containsExactly("1a3", "1b0", "2b6", "2c1");
+
+        stock.executeOnKey(CompositeKey.of(1, "b"), new Restock());
+        assertThat(stock.remove(CompositeKey.of(2, "b"), json(stock(2, "b", 6))))
+                .isTrue();
+        assertThat(stock.putIfAbsent(CompositeKey.of(2, "a"), json("{}"))).isNull();
+        assertThat(stockOf(1, 2)).containsExactly("1a3", "2a1", "2c1");
+        assertHolds(stock, CompositeKey.of(1, "a"), stock(1, "a", 3));
+    }
+
+    @Test
+    void one_bad_row_among_composite_keys_is_refused_alone() {
+        IMap<String, HazelcastJsonValue> stock = client.getMap("stock");
+        Map<String, HazelcastJsonValue> many = new HashMap<>();
+        IntStream.range(0, 60).forEach(n -> many.put(CompositeKey.of(10 + n % 3, "i" + n / 3), json("{'amount':2}")));
+        String bad = CompositeKey.of(11, "i7");
+        many.put(bad, json("{'amount':-1}"));
+
+        assertThatThrownBy(() -> stock.putAll(many)).hasMessageContaining("stock_amount_check");
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(stock.getAll(many.keySet()).keySet())
+                                .doesNotContain(bad)
+                                .containsExactlyInAnyOrderElementsOf(
+                                        shop.query(
+                                                "SELECT jsonb_build_array(store, item) FROM shop.stock WHERE store BETWEEN 10 AND 12")));
+
+        Map<String, CompletableFuture<Void>> puts = new HashMap<>();
+        many.forEach((key, value) -> puts.put(key, stock.setAsync(key, value).toCompletableFuture()));
+        assertThatThrownBy(Objects.requireNonNull(puts.remove(bad))::join)
+                .hasMessageContainingAll("[REFUSED DATABASE_REFUSED]", "stock_amount_check");
+        puts.values().forEach(CompletableFuture::join);
+        assertThat(stockOf(10, 12)).hasSize(59).doesNotContain("11i72");
+    }
+
+    @Test
+    void texts_that_look_like_syntax_or_like_each_other_are_parts_of_different_keys() {
+        IMap<String, HazelcastJsonValue> stock = client.getMap("stock");
+        List<String> items = List.of(
+                "",
+                " ",
+                "a",
+                "a ",
+                "A",
+                "null",
+                "NULL",
+                "1",
+                "01",
+                "\"",
+                "\\",
+                "\\n",
+                "\n",
+                "\1",
+                "\177",
+                "a\", \"b",
+                "]",
+                "{a,b}",
+                "'",
+                "?",
+                "$1",
+                "%s",
+                "/",
+                "é",
+                "e\u0301",
+                "\u2028",
+                "😀");
+        Map<String, HazelcastJsonValue> many = new HashMap<>();
+        items.forEach(item -> many.put(CompositeKey.of(20, item), json("{'amount':" + items.indexOf(item) + "}")));
+
+        stock.putAll(many);
+        many.keySet().forEach(stock::evict);
+
+        assertThat(shop.query("SELECT item FROM shop.stock WHERE store = 20 ORDER BY amount"))
+                .isEqualTo(items);
+        assertThat(stock.getAll(many.keySet())).containsOnlyKeys(many.keySet());
+        assertThat(stock.keySet(Predicates.equal("store", 20))).isEqualTo(many.keySet());
+        many.keySet().forEach(stock::delete);
+        assertThat(stockOf(20, 20)).isEmpty();
+    }
+
+    @Test
+    void calls_on_the_whole_map_and_queries_on_the_parts_see_all_rows_with_composite_keys() {
+        shop.execute("INSERT INTO shop.listed SELECT n % 12 - 2, 'item ' || n / 12 FROM generate_series(0, 599) AS n");
+        IMap<String, HazelcastJsonValue> listed = client.getMap("listed");
+        List<String> keys = shop.query("SELECT jsonb_build_array(store, item) FROM shop.listed");
+        List<String> iterated = new ArrayList<>();
+
+        listed.iterator(70).forEachRemaining(entry -> iterated.add(entry.getKey()));
+
+        assertThat(iterated).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(listed.keySet()).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(listed.size()).isEqualTo(600);
+        assertThat(listed.containsValue(json(stock(-1, "item 7", 1)))).isTrue();
+        assertThat(listed.keySet(Predicates.equal("item", "item 7"))).hasSize(12);
+        assertThat(listed.keySet(Predicates.sql("store = 3 AND item = 'item 7'")))
+                .containsExactly(CompositeKey.of(3, "item 7"));
+        assertThat(listed.values(Predicates.equal("__key", CompositeKey.of(3, "item 7"))))
+                .containsExactly(json(stock(3, "item 7", 1)));
+        assertThat(listed.keySet(Predicates.between("__key", "[3", "[4"))).hasSize(50);
+
+        listed.removeAll(Predicates.greaterThan("store", -1));
+        assertThat(listed.executeOnEntries(new Restock(), Predicates.equal("store", -2)))
+                .hasSize(50);
+        assertThat(shop.query("SELECT store || ':' || sum(amount) FROM shop.listed GROUP BY store ORDER BY store"))
+                .containsExactly("-2:100", "-1:50");
+        listed.clear();
+        assertThat(shop.query("SELECT store FROM shop.listed")).isEmpty();
+    }
+
+    @Test
+    void rows_with_composite_keys_are_loaded_again_and_from_standbys() {
+        IMap<String, HazelcastJsonValue> copied = client.getMap("copied");
+        String key = CompositeKey.of(1, "a");
+        Set<Object> loaded = ConcurrentHashMap.newKeySet();
+
+        shop.execute("INSERT INTO shop.copied SELECT n % 7, 'item ' || n / 7 FROM generate_series(1, 300) AS n");
+        copied.addEntryListener(
+                (EntryLoadedListener<String, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
+        copied.loadAll(true);
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(loaded)
+                        .containsExactlyInAnyOrderElementsOf(
+                                shop.query("SELECT jsonb_build_array(store, item) FROM shop.copied")));
+
+        copied.set(key, json("{}"));
+        await().atMost(PATIENCE).until(() -> {
+            assertHolds(copied, key, stock(1, "a", 1));
+            return grid.meters().find("throughline.standby.loads").counters().stream()
+                    .anyMatch(loads -> loads.count() > 0);
+        });
+    }
+
+    @Test
+    void a_locked_row_holds_up_no_key_that_shares_a_part_with_it() throws SQLException {
+        IMap<String, HazelcastJsonValue> stock = client.getMap("stock");
+        shop.execute("INSERT INTO shop.stock VALUES (30, 'a'), (30, 'b'), (31, 'a'), (31, 'b')");
+        try (Connection user = shop.begin("UPDATE shop.stock SET amount = 9 WHERE (store, item) = (30, 'a')")) {
+            CompletableFuture<Void> held = stock.setAsync(CompositeKey.of(30, "a"), json("{'amount':2}"))
+                    .toCompletableFuture();
+            stock.set(CompositeKey.of(30, "b"), json("{'amount':2}"));
+            stock.delete(CompositeKey.of(31, "a"));
+
+            assertThatThrownBy(held::join).hasMessageContainingAll("[REFUSED ROW_LOCKED]", "postgres");
+            user.commit();
+        }
+        assertThat(stockOf(30, 31)).containsExactly("30a9", "30b2", "31b1");
+    }
+
+    @Test
+    void a_transaction_that_has_read_a_locked_row_by_its_composite_key_stores_nothing() throws SQLException {
+        shop.execute("INSERT INTO shop.stock VALUES (40, 'a'), (40, 'b'), (41, 'a')");
+        try (Connection user = shop.begin("UPDATE shop.stock SET amount = 9 WHERE (store, item) = (40, 'a')")) {
+            TransactionContext context = client.newTransactionContext();
+            context.beginTransaction();
+            for (String key : List.of(CompositeKey.of(40, "a"), CompositeKey.of(40, "b"), CompositeKey.of(41, "a"))) {
+                assertThat(context.getMap("stock").getForUpdate(key)).isNotNull();
+                context.getMap("stock").set(key, json("{'amount':2}"));
+            }
+
+            assertThatThrownBy(context::commitTransaction).hasStackTraceContaining("ROW_LOCKED");
+            user.rollback();
+        }
+        assertThat(stockOf(40, 41)).containsExactly("40a1", "40b1", "41a1");
+    }
+
+    @Test
+    void a_timestamp_in_the_key_chooses_the_partition_of_the_table() {
+        IMap<String, HazelcastJsonValue> readings = client.getMap("readings");
+        String last = CompositeKey.of(Instant.parse("2026-01-31T23:59:59.999999Z"), 1);
+        String first = CompositeKey.of(Instant.parse("2026-02-01T00:00:00Z"), 1);
+
+        readings.putAll(Map.of(last, json("{'level':1}"), first, json("{'level':2}")));
+        readings.set(first, json("{'at':'2026-02-01T09:00:00+09:00','level':3}"));
+
+        assertThat(shop.query("SELECT tableoid::regclass || ' ' || level FROM shop.readings ORDER BY at"))
+                .containsExactly("shop.january 1", "shop.february 3");
+        assertHolds(readings, first, "{'sensor':1,'at':'2026-02-01T00:00:00+00:00','level':3}");
+        assertThat(readings.keySet(Predicates.lessThan("at", "2026-02-01T01:00:00+01:00")))
+                .containsExactly(last);
+        assertThatThrownBy(() -> readings.get(first.replace("+00:00", "Z")))
+                .hasMessageContainingAll("[REFUSED KEY_INVALID]", first);
+        assertThatThrownBy(() -> readings.set(first, json("{'at':'2026-02-01T00:00:00+09:00'}")))
+                .hasMessageContaining("[REFUSED ");
+        assertThatThrownBy(() -> readings.set(first.replace("2026", "2027"), json("{}")))
+                .hasMessageContainingAll("[REFUSED DATABASE_REFUSED]", "no partition");
+        readings.delete(last);
+        assertThat(readings.keySet()).containsExactly(first);
+    }
+
+    @Test
+    void a_part_that_its_column_would_round_or_cut_does_not_reach_the_row_that_it_would_become() {
+        IMap<String, Object> shifts = client.getMap("shifts");
+        LocalDate day = LocalDate.of(2026, 3, 29);
+        LocalDateTime begins = day.atTime(2, 30);
+        String key = CompositeKey.of(day, begins, "ab");
+        shifts.set(key, json("{}"));
+        shifts.set(key, Objects.requireNonNull(shifts.get(key)));
+
+        for (String near :
+                List.of(CompositeKey.of(day, begins.plusNanos(1_000), "ab"), CompositeKey.of(day, begins, "ab "))) {
+            assertThat(shifts.get(near)).isNull();
+            assertThatThrownBy(() -> shifts.set(near, json("{}"))).hasMessageContaining("[REFUSED KEY_INVALID]");
+            // A delete may be refused or find no row.
+            var unused = catchThrowable(() -> shifts.delete(near));
+        }
+
+        assertThat(shifts.keySet()).containsExactly(key);
+    }
+
+    @Test
+    void a_link_table_needs_no_other_column() {
+        IMap<String, HazelcastJsonValue> likes = client.getMap("likes");
+        UUID post = new UUID(-1, 1);
+        String key = CompositeKey.of(Long.MIN_VALUE, post);
+        String row = "{'person':%d,'post':'%s'}".formatted(Long.MIN_VALUE, post);
+
+        assertThat(likes.putIfAbsent(key, json("{}"))).isNull();
+        assertThat(likes.put(key, json(row))).isEqualTo(json(row));
+        assertThat(likes.replace(key, json(row), json("{}"))).isTrue();
+        assertHolds(likes, key, row);
+        assertThat(likes.remove(key, json(row))).isTrue();
+        assertThat(shop.query("SELECT person FROM shop.likes")).isEmpty();
+    }
+
+    @Test
+    void a_key_with_a_part_from_a_sequence_is_only_updated() {
+        IMap<String, HazelcastJsonValue> invoices = client.getMap("invoices");
+        shop.execute("INSERT INTO shop.invoices (tenant) VALUES ('a')");
+
+        invoices.set(CompositeKey.of("a", 1), json("{'tenant':'a','number':1,'title':'new'}"));
+
+        assertHolds(invoices, CompositeKey.of("a", 1), "{'tenant':'a','number':1,'title':'new'}");
+        assertThatThrownBy(() -> invoices.set(CompositeKey.of("a", 2), json("{}")))
+                .hasMessageContainingAll("[REFUSED ", "sequence", "allow-inserts");
     }
 
     /** Returns a key from this one on, which another partition of the same member has. */
