@@ -135,7 +135,7 @@ public final class RunningGrid {
      */
     public Object key(String map, String text) {
         try {
-            return KeyType.of(map(map).keyFormat()).parse(text);
+            return KeyType.of(map(map)).parse(text);
         } catch (IllegalArgumentException e) {
             throw new CommandFailed(ExitCode.USAGE, "In map '" + map + "', " + e.getMessage() + ".", e);
         }

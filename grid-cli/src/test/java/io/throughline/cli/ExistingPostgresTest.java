@@ -3,6 +3,8 @@ package io.throughline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.fixture.Folders;
 import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
@@ -13,6 +15,8 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +80,11 @@ class ExistingPostgresTest {
                 "SET ROLE admin",
                 "CREATE TABLE orders AS SELECT 1 AS id",
                 "CREATE TABLE customers (id bigint PRIMARY KEY, number serial, name text CHECK (name <> ''), since timestamptz DEFAULT '2026-01-31Z')",
-                "INSERT INTO customers (id, name) SELECT n, 'Customer ' || n FROM generate_series(1, 10000) AS n");
+                "INSERT INTO customers (id, name) SELECT n, 'Customer ' || n FROM generate_series(1, 10000) AS n",
+                "CREATE TABLE order_lines (item text, id bigint, day date, quantity int, PRIMARY KEY (id, item, day))",
+                "INSERT INTO order_lines SELECT 'é, \"' || n % 3, n / 6, date '2026-01-31' + n % 2, n FROM generate_series(1, 2500) AS n",
+                "CREATE TABLE visits (customer int, at timestamptz, PRIMARY KEY (customer, at))",
+                "ANALYZE order_lines");
     }
 
     @AfterAll
@@ -146,7 +154,16 @@ class ExistingPostgresTest {
         server.configure("fsync = off");
         server.one("SELECT pg_reload_conf()");
         await().atMost(ForegroundUp.SOON).until(() -> server.one("SHOW fsync").equals("off"));
-        assertThat(launch("up", "--detach", "--yes", "--postgres", url, "--table", "customers")
+        assertThat(launch(
+                                "up",
+                                "--detach",
+                                "--yes",
+                                "--postgres",
+                                url,
+                                "--table",
+                                "customers",
+                                "--table=order_lines",
+                                "--table=visits")
                         .expect(ExitCode.FAILED)
                         .err())
                 .contains("fsync", "run this command again");
@@ -163,6 +180,9 @@ class ExistingPostgresTest {
                 .contains("The grid is ready", "lost if that disk is lost")
                 .contains("./grid get customers 1", ".get(1L)", "default_int_type=IntType.LONG");
         theCommandsKnowTheTable();
+        aKeyOfSeveralColumnsMayHaveAnySpelling();
+        anExportOfSuchKeysComesBackExactly();
+        anImportTakesSuchKeysFromTheirColumns();
         aViolationIsABadLine();
         aTransferWarnsOfAnInterceptor();
         grid("put", "carts", "a", "kept").expect(ExitCode.DONE);
@@ -193,6 +213,76 @@ class ExistingPostgresTest {
         server.one("shop", "WITH gone AS (DELETE FROM customers RETURNING id) SELECT count(*) FROM gone");
         grid("import", "customers", export.toString()).expect(ExitCode.DONE);
         assertThat(server.one("shop", rows)).isEqualTo(exported);
+    }
+
+    private void aKeyOfSeveralColumnsMayHaveAnySpelling() throws IOException {
+        grid("put", "order_lines", "17,tea,2026-01-31", "{\"quantity\":3}").expect(ExitCode.DONE);
+
+        assertThat(grid("get", "order_lines", "(17, 'tea', '2026-01-31')")
+                        .expect(ExitCode.DONE)
+                        .out())
+                .contains("\"quantity\":3");
+        JsonNode place = grid("where", "--map=order_lines", "017, tea, 2026-01-31", "--json")
+                .expect(ExitCode.DONE)
+                .json();
+        assertThat(place.at("/rows/0/present").asBoolean()).isTrue();
+        URI search = URI.create(directory.existingState().members().get(0).health())
+                .resolve("/console/where.json?map=order_lines&key=17,tea,2026-01-31");
+        try (InputStream answer = search.toURL().openStream()) {
+            JsonNode found = new ObjectMapper().readTree(answer);
+            assertThat(found.path("partition")).isEqualTo(place.path("partition"));
+            assertThat(found.path("inMemory").asBoolean()).isTrue();
+            assertThat(found.path("bytes").asInt()).isPositive();
+        }
+        assertThat(grid("audit", "--map=order_lines").expect(ExitCode.DONE).out())
+                .contains("2,501");
+        grid("get", "order_lines", "17").expect(ExitCode.USAGE);
+
+        grid("remove", "order_lines", "[\"17\",\"tea\",\"2026-01-31\"]").expect(ExitCode.DONE);
+        assertThat(server.one("shop", "SELECT count(*) FROM order_lines")).isEqualTo("2500");
+    }
+
+    private void anExportOfSuchKeysComesBackExactly() throws IOException {
+        Path whole = home.resolve("lines.ndjson");
+        Path csv = home.resolve("lines.csv");
+        grid("export", "order_lines", whole.toString(), "--ranges=1").expect(ExitCode.DONE);
+        grid("export", "order_lines", csv.toString(), "--ranges=4").expect(ExitCode.DONE);
+        List<String> lines = Files.readAllLines(whole);
+        assertThat(lines).hasSize(2_500);
+        assertThat(Files.readAllLines(csv)).hasSize(2_501).doesNotHaveDuplicates();
+
+        // The export broke off within the order 9, whose keys come after those of the order 10 as text.
+        Path resumed = Files.write(home.resolve("resumed.ndjson"), lines.subList(0, 55));
+        Files.writeString(home.resolve("resumed.ndjson.checkpoint"), """
+                {"map": "order_lines", "format": "NDJSON", "bytes": %d, "entries": 55, "ranges": [{"shard": "shard-1", "last": %s}]}""".formatted(
+                Files.size(resumed), new ObjectMapper().readTree(lines.get(54)).path("key")));
+        grid("export", "order_lines", resumed.toString()).expect(ExitCode.DONE);
+        assertThat(resumed).hasSameBinaryContentAs(whole);
+
+        String rows = "SELECT md5(string_agg(order_lines::text, ',' ORDER BY quantity)) FROM order_lines";
+        String exported = server.one("shop", rows);
+        for (Path file : List.of(whole, csv)) {
+            server.execute("shop", "DELETE FROM order_lines");
+            grid("import", "order_lines", file.toString()).expect(ExitCode.DONE);
+            assertThat(server.one("shop", rows)).isEqualTo(exported);
+        }
+    }
+
+    private void anImportTakesSuchKeysFromTheirColumns() throws IOException {
+        Path csv = Files.writeString(home.resolve("visits.csv"), "At;Customer\n31.01.2026 13:30;1.000\n");
+        Path json = Files.writeString(
+                home.resolve("visits.ndjson"), "{\"key\": [7,\"2026-02-01 00:00:00.5Z\"], \"value\": {}}\n");
+
+        grid("import", "visits", csv.toString(), "--decimal-mark=comma", "--time-zone=Europe/Berlin")
+                .expect(ExitCode.DONE);
+        grid("import", "visits", json.toString()).expect(ExitCode.DONE);
+        Files.writeString(json, "{\"at\": \"2026-03-01T01:00:00+01:00\", \"customer\": 8}\n");
+        grid("import", "visits", json.toString(), "--all-columns").expect(ExitCode.DONE);
+
+        assertThat(server.one(
+                        "shop",
+                        "SELECT string_agg(customer || ' ' || (at AT TIME ZONE 'UTC'), ', ' ORDER BY at) FROM visits"))
+                .isEqualTo("1000 2026-01-31 12:30:00, 7 2026-02-01 00:00:00.5, 8 2026-03-01 00:00:00");
     }
 
     private void aTransferWarnsOfAnInterceptor() {
@@ -334,7 +424,7 @@ class ExistingPostgresTest {
 
         assertThat(server.one(GRID_ROLES)).isEqualTo("0");
         assertThat(server.one("shop", "SELECT string_agg(relname, ',' ORDER BY relname) FROM pg_stat_user_tables"))
-                .isEqualTo("customers,orders");
+                .isEqualTo("customers,order_lines,orders,visits");
     }
 
     @Test

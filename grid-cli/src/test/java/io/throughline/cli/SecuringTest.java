@@ -21,8 +21,10 @@ import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.member.init.SecureFolder;
 import io.throughline.member.pages.GridLogin;
+import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +62,9 @@ class SecuringTest {
                 "CREATE TABLE customers (id bigint PRIMARY KEY, name text)",
                 "INSERT INTO customers VALUES (1, 'Ada')",
                 "CREATE TABLE orders (id bigint PRIMARY KEY, item text)",
-                "INSERT INTO orders VALUES (1, 'tea')");
+                "INSERT INTO orders VALUES (1, 'tea')",
+                "CREATE TABLE prices (id bigint, shop text, price int, cost int, PRIMARY KEY (id, shop))",
+                "INSERT INTO prices VALUES (1, 'a', 5, 3)");
     }
 
     @AfterEach
@@ -178,6 +182,31 @@ class SecuringTest {
 
         assertThat(grid("get", "orders", "1").expect(ExitCode.DONE).out()).contains("tea");
         assertRefusesAnonymous();
+    }
+
+    @Test
+    void users_audit_and_export_a_table_with_a_key_of_several_columns() throws IOException {
+        assertThat(upOnPostgres("--secure", "--table=prices").out())
+                .contains("./grid get prices '[1, \"a\"]'", ".get(\"[1, \\\"a\\\"]\")", ".get('[1, \"a\"]')");
+        Path secret = directory.config().resolve("reader.password");
+        WholeFile.writeSecret(secret, UUID.randomUUID().toString());
+        String passwordFile = "--password-file=" + secret;
+        launch("users", "add", "auditor", "--read=prices", passwordFile).expect(ExitCode.DONE);
+        grid("audit", "--map=prices", "--user=auditor", passwordFile).expect(ExitCode.DONE);
+
+        // An export asks no member, so the member need not learn of this change.
+        Files.writeString(
+                directory.throughlineYaml(),
+                Files.readString(directory.throughlineYaml())
+                        .replace(", shard: ", ", columns: {shop: {omit: true}, cost: {omit: true}}, shard: "));
+        Path export = directory.path().resolve("prices.ndjson");
+        launch("users", "add", "reader", "--read=prices", passwordFile).expect(ExitCode.DONE);
+        grid("export", "prices", export.toString(), "--user=reader", passwordFile)
+                .expect(ExitCode.DONE);
+
+        assertThat(export).hasContent("{\"key\":\"[1, \\\"a\\\"]\",\"value\":{\"id\":1,\"price\":5}}");
+        assertThat(server.one("shop", "SELECT has_column_privilege('reader', 'prices', 'cost', 'SELECT')::text"))
+                .isEqualTo("false");
     }
 
     private Result upOnPostgres(String... options) {

@@ -69,10 +69,13 @@ final class MemberEntries {
         return keys;
     }
 
-    /** {@code putTransient} can leave a key of any type in memory. It has no row, and is treated as its text. */
+    /** {@code putTransient} can leave a key of any type or spelling in memory. It has no row, and is treated as its text. */
     private Object parse(String key) {
-        return Serialization.forHazelcast(
-                table.keyType().find(key).map(Key::toObject).orElse(key));
+        return Serialization.forHazelcast(table.keyType()
+                .find(key)
+                .map(Key::toObject)
+                .filter(found -> !(found instanceof String))
+                .orElse(key));
     }
 
     /** Gives the object as the map's format has it. Objects of other classes stay serialized. */

@@ -140,7 +140,7 @@ public final class Console implements AutoCloseable {
         }
         Object parsed;
         try {
-            parsed = KeyType.of(config.get().keyFormat()).parse(key);
+            parsed = KeyType.of(config.get()).parse(key);
         } catch (IllegalArgumentException wrongKey) {
             return new Page(400, "text/plain", wrongKey.getMessage() + "\n");
         }

@@ -100,7 +100,7 @@ record KeyPlace(
     private static String hint(Throughline grid, String map, String key) {
         return grid.config()
                 .map(map)
-                .flatMap(config -> KeySpelling.hint(KeyType.of(config.keyFormat()), key))
+                .flatMap(config -> KeySpelling.hint(KeyType.of(config), key))
                 .map(hint -> ". " + hint)
                 .orElse("");
     }

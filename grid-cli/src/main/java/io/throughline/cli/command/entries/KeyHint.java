@@ -4,12 +4,12 @@ import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.row.KeySpelling;
 import io.throughline.mapstore.table.Table;
 
-/** What the commands that take a key say about the keys of a map of {@code any}. */
+/** What the commands that take a key say about its spelling. */
 final class KeyHint {
 
     static final String HELP =
             "In a map with key-format: any, a key is a string unless it begins with long:, integer:, uuid:"
-                    + " or bytes:, as in long:17.";
+                    + " or bytes:, as in long:17. A key of several columns lists them in order, as in 17,2.";
 
     private KeyHint() {}
 

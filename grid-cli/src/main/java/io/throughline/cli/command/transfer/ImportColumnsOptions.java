@@ -24,7 +24,8 @@ final class ImportColumnsOptions {
 
     @Option(
             names = "--all-columns",
-            description = "Make each value from all CSV columns, even if one of them is named value.")
+            description =
+                    "Make each value from all CSV columns, even if one of them is named value. For your own table, also read each line of NDJSON as a row.")
     private boolean allColumns;
 
     @Option(
@@ -106,8 +107,7 @@ final class ImportColumnsOptions {
         table.columns().keySet().stream()
                 .filter(column -> table.ruleOf(column).omit())
                 .forEach(column -> leftOut.put(column, "the map has omit: true for it"));
-        List<String> keyNames =
-                keyColumn == null ? List.of(shape.key().name(), shape.key().field()) : List.of(keyColumn);
+        List<String> keyNames = keyColumn == null ? List.of() : List.of(keyColumn);
         return new ColumnOptions(shape, sqlTypes, keyNames, allColumns, types, leftOut, spellings);
     }
 }

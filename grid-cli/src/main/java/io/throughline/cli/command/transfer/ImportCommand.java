@@ -25,6 +25,7 @@ import io.throughline.cli.transfer.importing.ImportJob;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.json.Json;
@@ -139,7 +140,7 @@ public @Command(
             names = "--key-column",
             paramLabel = "NAME",
             description =
-                    "The CSV column or JSON field that holds the keys. Default: key, or the key column of the map's table.")
+                    "The CSV column or JSON field that holds the keys. Default: key, or the key columns of the map's table.")
     private @Nullable String keyColumn;
 
     @Option(
@@ -271,15 +272,15 @@ public @Command(
         ExpiryDecoder expiry = expiry(running, table, wanted, screen);
         EntryDecoder decoder = decoder(table, expiry);
         boolean ofJson = decoder.fileValues().isJson();
-        String keyField = wanted == FileFormat.NDJSON ? keyField(ofJson) : null;
-        CsvOptions csv = csv(running.config(), target, wanted != FileFormat.NDJSON && ofJson, keyField != null)
+        List<String> keyFields = wanted == FileFormat.NDJSON ? keyFields(target, ofJson) : List.of();
+        CsvOptions csv = csv(running.config(), target, wanted != FileFormat.NDJSON && ofJson, !keyFields.isEmpty())
                 .with(nulls.isEmpty() || wanted == FileFormat.NDJSON ? null : NullMarkers.named(nulls));
-        warnOfIdleOptions(screen, wanted, table, csv, keyField != null);
+        warnOfIdleOptions(screen, wanted, table, csv, !keyFields.isEmpty());
         HazelcastInstance client = running.connect();
         try {
             running.requireStored(client, target.name());
             ImportJob job = new ImportJob(
-                    new ImportFile(file, wanted, encoding, decoder, csv, limit, keyField),
+                    new ImportFile(file, wanted, encoding, decoder, csv, limit, keyFields),
                     client,
                     target,
                     new ImportJob.Options(inFlight, skipBad, restart, retryFor.duration()),
@@ -299,9 +300,27 @@ public @Command(
         return ExitCode.DONE.status();
     }
 
-    /** Returns null if the lines are entries, as in an export. Naming an export's own fields changes nothing, as in CSV. */
-    private @Nullable String keyField(boolean ofJson) {
-        boolean ofDocuments = keyColumn != null && (!keyColumn.equals("key") || columns.allColumns());
+    /** Returns none if the lines are entries, as in an export. Naming an export's own fields changes nothing, as in CSV. */
+    private List<String> keyFields(GridMapConfig target, boolean ofJson) {
+        UserTableConfig table = target.userTable();
+        List<String> fields = List.of();
+        if (keyColumn != null && (!keyColumn.equals("key") || columns.allColumns())) {
+            fields = List.of(keyColumn);
+        } else if (table != null && columns.allColumns()) {
+            fields = table.knownShape().keyColumns().stream()
+                    .map(TableShape.Column::field)
+                    .toList();
+        }
+        boolean ofDocuments = !fields.isEmpty();
+        if (keyColumn != null
+                && ofDocuments
+                && table != null
+                && table.knownShape().hasCompositeKey()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE,
+                    "The key of map '" + target.name() + "' has several columns. Pass --all-columns in place of"
+                            + " --key-column, and the import takes the key from each document's fields.");
+        }
         if (valueColumn != null && (ofDocuments || !valueColumn.equals("value"))) {
             throw new CommandFailed(
                     ExitCode.USAGE,
@@ -313,7 +332,7 @@ public @Command(
                     "With --key-column, each line of NDJSON is a JSON document. That needs a map with value-format:"
                             + " json, or --value-format json for a map of any.");
         }
-        return ofDocuments ? keyColumn : null;
+        return fields;
     }
 
     /** Earlier releases accepted these options in every import, so they are not refused. */
@@ -348,9 +367,10 @@ public @Command(
         if (!mayHaveColumns) {
             columns.refuseAny(ofDocuments);
         }
-        String usualKey = table == null || valueColumn == null
-                ? "key"
-                : table.knownShape().key().name();
+        String usualKey =
+                table == null || valueColumn == null || table.knownShape().hasCompositeKey()
+                        ? "key"
+                        : table.knownShape().key().name();
         String key = Objects.requireNonNullElse(keyColumn, usualKey);
         String value = Objects.requireNonNullElse(valueColumn, "value");
         return new CsvOptions(

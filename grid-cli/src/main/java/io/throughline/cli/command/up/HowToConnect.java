@@ -2,9 +2,12 @@ package io.throughline.cli.command.up;
 
 import io.throughline.cli.folder.GridState;
 import io.throughline.cli.terminal.Screen;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.mapstore.config.TableShape;
 import io.throughline.member.init.LoginSnippets;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -25,6 +28,7 @@ record HowToConnect(
     private static final String NEXT_LINE = "\n         ";
     private static final String NEXT_ARGUMENT = NEXT_LINE + " ".repeat(35);
     private static final String SOME_UUID = "00000000-0000-0000-0000-000000000001";
+    private static final OffsetDateTime SOME_TIME = OffsetDateTime.parse("2026-01-31T13:30:00Z");
 
     /** The parts of the examples that depend on the map. */
     private record Example(String shell, String java, String imports, String options, String python) {}
@@ -78,14 +82,35 @@ record HowToConnect(
                 "client.get_map(\"kv\").blocking().put(\"a\", \"hello\")");
     }
 
-    private static Example getFrom(GridMapConfig map) {
-        Key key = switch (map.keyFormat()) {
+    private static Key someKey(GridMapConfig map) {
+        TableShape shape = Objects.requireNonNull(map.userTable()).knownShape();
+        if (shape.hasCompositeKey()) {
+            String key = CompositeKey.of(
+                    shape.keyColumns().stream().map(HowToConnect::somePart).toArray());
+            return new Key("'" + key + "'", '"' + key.replace("\"", "\\\"") + '"', "'" + key + "'");
+        }
+        return switch (map.keyFormat()) {
             case LONG -> new Key("1", "1L", "1");
             case INTEGER -> new Key("1", "1", "1");
             case UUID ->
                 new Key(SOME_UUID, "UUID.fromString(\"" + SOME_UUID + "\")", "uuid.UUID(\"" + SOME_UUID + "\")");
             case TEXT, ANY -> new Key("a", "\"a\"", "\"a\"");
         };
+    }
+
+    private static Object somePart(TableShape.Column column) {
+        return switch (column.kind()) {
+            case TEXT -> "a";
+            case UUID -> SOME_UUID;
+            case DATE -> SOME_TIME.toLocalDate();
+            case TIMESTAMP -> SOME_TIME.toLocalDateTime();
+            case TIMESTAMPTZ -> SOME_TIME;
+            default -> 1;
+        };
+    }
+
+    private static Example getFrom(GridMapConfig map) {
+        Key key = someKey(map);
         String word =
                 map.name().matches("[\\w.-]+") ? map.name() : "'" + map.name().replace("'", "'\\''") + "'";
         String name = map.name().replace("\\", "\\\\").replace("\"", "\\\"");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param table null for a JSON map that is not on a user's table
  * @param sqlTypes of the table's columns, by their names
- * @param keyNames the names that the column of the keys may have, in order of preference
+ * @param keyNames the names that the column of the keys may have, in order of preference; empty for the table's key columns
  * @param always whether a file that also has a value column is read this way
  * @param types of the columns that are not text, where there is no table
  * @param ignored why a column is left out, by its name
@@ -28,6 +28,15 @@ public record ColumnOptions(
 
     /** Why a column is left out that the user has named. */
     public static final String BY_OPTION = "named by --ignore-column";
+
+    /** Returns the names that each column of the key may have in the file, in the key's order. */
+    List<List<String>> namesOfKeyColumns() {
+        return table == null || !keyNames.isEmpty()
+                ? List.of(keyNames)
+                : table.keyColumns().stream()
+                        .map(column -> List.of(column.name(), column.field()))
+                        .toList();
+    }
 
     /** The types that a user can give to a column. */
     public enum ColumnType {

@@ -23,6 +23,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a JSON document of each row of a CSV file that has one column for each field. Not thread-safe. */
 final class CsvColumns {
@@ -34,6 +35,9 @@ final class CsvColumns {
     private final CellText cells;
     private final boolean mayBeExport;
 
+    /** Is null if one column holds the keys. */
+    private final @Nullable CsvKeyParts keyParts;
+
     /** By their places in the header. */
     private final Map<Integer, Column> written = new LinkedHashMap<>();
 
@@ -42,28 +46,31 @@ final class CsvColumns {
 
     private final List<Integer> unnamed = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final List<Integer> keyPlaces;
     private final List<Integer> valuePlaces;
     private final Set<String> saidMarkers = new HashSet<>();
     private boolean saidColumns;
     private boolean saidJsonNull;
 
     /**
-     * @param key the place of the keys' column
+     * @param keys the places of the key's columns
      * @param likePostgres as in {@link NumberText}
      * @throws IllegalArgumentException if a name has no column, or two have the same
      */
-    CsvColumns(List<CsvField> names, int key, ColumnOptions options, boolean likePostgres) {
+    CsvColumns(List<CsvField> names, List<Integer> keys, ColumnOptions options, boolean likePostgres) {
         Spellings spellings = options.spellings();
         this.options = options;
         this.cells = new CellText(
                 new NumberText(spellings.decimalMark(), likePostgres),
                 new TimeText(spellings.dateOrder(), spellings.zone()));
         this.mayBeExport = names.size() == 2 && isSame(names.get(1).text(), "value");
+        this.keyParts = keys.size() > 1 ? new CsvKeyParts(keys, options, cells) : null;
         for (int place = 0; place < names.size(); place++) {
-            add(place, names.get(place).text(), place == key);
+            add(place, names.get(place).text(), keys.contains(place));
         }
+        this.keyPlaces = keys;
         this.valuePlaces =
-                written.keySet().stream().filter(place -> place != key).toList();
+                written.keySet().stream().filter(place -> !keys.contains(place)).toList();
         this.absent = options.ignored().entrySet().stream()
                 .filter(ignored -> ignored.getValue().equals(ColumnOptions.BY_OPTION))
                 .map(Map.Entry::getKey)
@@ -95,12 +102,17 @@ final class CsvColumns {
             written.put(place, new Column(stripped, stripped, kindOf(name), false, false, true));
         } else {
             Optional<Column> found = find(table, name);
-            if (isKey && found.orElse(table.key()).equals(table.key())) {
+            boolean ofTheKey = found.filter(table.keyColumns()::contains).isPresent();
+            if (isKey && ofTheKey && table.hasCompositeKey() && keyParts == null) {
+                throw new IllegalArgumentException("'" + Excerpt.of(stripped) + "' is only a part of the key of "
+                        + table.name() + ". Leave out --key-column, and the import reads all columns of the key");
+            }
+            if (isKey && (ofTheKey || found.isEmpty())) {
                 return;
             }
             Column column = found.orElseThrow(() -> noColumn(table, stripped));
             // The members check that a second column of keys agrees with the first.
-            if (column.writable() || column.equals(table.key())) {
+            if (column.writable() || ofTheKey) {
                 written.put(place, column);
             } else {
                 leftOut.add(Excerpt.of(stripped) + " (read only)");
@@ -158,6 +170,10 @@ final class CsvColumns {
         return new IllegalArgumentException("'" + Excerpt.of(name) + "' is no column of " + table.name()
                 + ", which has " + names(table)
                 + "; rename it, or leave it out with --ignore-column");
+    }
+
+    List<Integer> keyPlaces() {
+        return keyPlaces;
     }
 
     /** Returns the places of the columns that are imported, apart from the key's. */
@@ -250,6 +266,11 @@ final class CsvColumns {
                             + NullMarkers.option(NullMarkers.spelling(cell, escapes)),
                     e);
         }
+    }
+
+    /** Returns the row's key if several columns make it. The parameter and the exception are as in {@link #document}. */
+    Optional<String> compositeKey(List<CsvField> row) {
+        return Optional.ofNullable(keyParts).map(parts -> parts.key(row));
     }
 
     /** A table with the columns key and value has the header of an export, whose value is the whole row. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * What the line that names the columns tells of a CSV file.
  *
  * @param names of all columns
- * @param key from 0
+ * @param key from 0; the place of the first part if several columns make the key
  * @param value from 0; -1 if the columns together make the value
  * @param expiry from 0; -1 if the file has no column of expiry times
  * @param escapes as in {@link CsvOptions}
@@ -249,7 +249,7 @@ public record CsvHeader(
         if (options.always() || table == null) {
             return options.always();
         }
-        return keyColumn(line, names, options) >= 0
+        return !keyColumns(line, names, options).contains(-1)
                 && (names.size() > (expiry < 0 ? 2 : 3)
                         || CsvColumns.find(table, names.get(value).text()).isPresent());
     }
@@ -262,11 +262,11 @@ public record CsvHeader(
         }
         CsvFields fields = split(line.text(), separator, options.escapes());
         List<CsvField> names = fields.fields();
-        int key = keyColumn(line, names, wanted);
+        List<Integer> keys = keyColumns(line, names, wanted);
         TableShape table = wanted.table();
         boolean mayBeTitle = names.stream().filter(name -> !name.isBlank()).count() < 2
                 && (table == null || table.columns().size() > 1);
-        if (key < 0 || mayBeTitle || !fields.complete()) {
+        if (keys.contains(-1) || mayBeTitle || !fields.complete()) {
             return Optional.empty();
         }
         ExpiryColumn times = options.expiryColumn();
@@ -277,16 +277,31 @@ public record CsvHeader(
         }
         try {
             CsvColumns columns =
-                    new CsvColumns(names, key, wanted, separator == ',' || Boolean.TRUE.equals(options.escapes()));
+                    new CsvColumns(names, keys, wanted, separator == ',' || Boolean.TRUE.equals(options.escapes()));
             return Optional.of(new CsvHeader(
-                    separator, names, key, -1, expiry, CsvPadding.NONE, options.escapes(), Origin.OTHER, columns));
+                    separator,
+                    names,
+                    keys.get(0),
+                    -1,
+                    expiry,
+                    CsvPadding.NONE,
+                    options.escapes(),
+                    Origin.OTHER,
+                    columns));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("line " + line.number() + ": " + e.getMessage(), e);
         }
     }
 
-    private static int keyColumn(Line line, List<CsvField> names, ColumnOptions options) {
-        return options.keyNames().stream()
+    /** Returns the place of each column of the key, and -1 for one that the header lacks. */
+    private static List<Integer> keyColumns(Line line, List<CsvField> names, ColumnOptions options) {
+        return options.namesOfKeyColumns().stream()
+                .map(wanted -> firstOf(line, names, wanted))
+                .toList();
+    }
+
+    private static int firstOf(Line line, List<CsvField> names, List<String> wanted) {
+        return wanted.stream()
                 .mapToInt(name -> column(line, names, name))
                 .filter(column -> column >= 0)
                 .findFirst()
@@ -363,15 +378,18 @@ public record CsvHeader(
                     .max(Comparator.comparingInt(fields -> fields.fields().size()))
                     .orElseThrow()
                     .problem();
-            if (keyColumn(header, names, columns) >= 0) {
+            int lacking = keyColumns(header, names, columns).indexOf(-1);
+            if (lacking < 0) {
                 return new IllegalArgumentException("line " + header.number() + ": the header "
                         + (problem.isEmpty() ? "has no column besides that of the keys" : problem));
             }
-            missing = columns.keyNames().get(0);
+            missing = columns.namesOfKeyColumns().get(lacking).get(0);
             TableShape table = columns.table();
             if (table != null) {
                 advice = "use the names of the columns of " + table.name() + ", which are " + CsvColumns.names(table)
-                        + ". Name the column of the keys with --key-column if it has another name";
+                        + (table.hasCompositeKey()
+                                ? ". Name the column with --key-column if one column holds whole keys"
+                                : ". Name the column of the keys with --key-column if it has another name");
             }
         }
         return new IllegalArgumentException("line " + header.number() + ": the header has no column '" + missing

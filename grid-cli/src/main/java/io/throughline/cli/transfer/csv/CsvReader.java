@@ -240,14 +240,23 @@ public final class CsvReader implements EntryReader {
                         first.number(), last.end(), last.number() + 1, String.valueOf(e.getMessage()));
             }
         }
-        if (nulls.match(cells.get(header.key()), escapes)) {
-            return nullKey(first, last, cells.get(header.key()));
+        for (int place : columns.keyPlaces()) {
+            if (!cells.get(place).isBlank() && nulls.match(cells.get(place), escapes)) {
+                return nullKey(first, last, cells.get(place));
+            }
         }
         try {
             cells = columns.withNulls(cells, nulls, escapes, say);
             String document = columns.document(cells, escapes, say);
             return new Parsed.Entry(
-                    first.number(), last.end(), last.number() + 1, key, document, false, false, times(cells));
+                    first.number(),
+                    last.end(),
+                    last.number() + 1,
+                    columns.compositeKey(cells).orElse(key),
+                    document,
+                    false,
+                    false,
+                    times(cells));
         } catch (IllegalArgumentException e) {
             return malformed(first, last, String.valueOf(e.getMessage()));
         }

@@ -116,8 +116,8 @@ final class ImportCheckpoint implements AutoCloseable {
     }
 
     private String columns() {
-        if (file.keyField() != null) {
-            return "documents with the key in " + file.keyField();
+        if (!file.keyFields().isEmpty()) {
+            return "documents with the key in " + String.join(", ", file.keyFields());
         }
         String escapes = Boolean.TRUE.equals(file.csv().escapes()) ? ", with --escapes" : "";
         CsvOptions.ExpiryColumn expiry = file.csv().expiryColumn();

@@ -21,6 +21,7 @@ import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file {@code -} for standard input
  * @param encoding null where the file's first bytes tell it
- * @param keyField the field that holds the key, if each line of NDJSON is a whole document; else null
+ * @param keyFields the fields that make the key, if each line of NDJSON is a whole document; else empty
  */
 public record ImportFile(
         Path file,
@@ -40,7 +41,7 @@ public record ImportFile(
         EntryDecoder decoder,
         CsvOptions csv,
         LineLimit limit,
-        @Nullable String keyField) {
+        List<String> keyFields) {
 
     public ImportFile(
             Path file,
@@ -49,7 +50,7 @@ public record ImportFile(
             EntryDecoder decoder,
             CsvOptions csv,
             LineLimit limit) {
-        this(file, format, encoding, decoder, csv, limit, null);
+        this(file, format, encoding, decoder, csv, limit, List.of());
     }
 
     /**
@@ -64,7 +65,7 @@ public record ImportFile(
         try (InputStream in = open()) {
             LineReader lines = new LineReader(in, 0, 1, limit);
             NullMarkers nulls = CsvReader.survey(lines, CsvHeader.read(lines, csv), say);
-            return new ImportFile(file, format, encoding, decoder, csv.with(nulls), limit, keyField);
+            return new ImportFile(file, format, encoding, decoder, csv.with(nulls), limit, keyFields);
         }
     }
 
@@ -116,9 +117,9 @@ public record ImportFile(
     public EntryReader reader(InputStream in, Position from, Consumer<String> say) throws IOException {
         return switch (format) {
             case NDJSON ->
-                keyField == null
+                keyFields.isEmpty()
                         ? new NdjsonReader(goOn(in, from), decoder.fileKeys(), decoder.fileValues())
-                        : new DocumentReader(goOn(in, from), keyField, say);
+                        : new DocumentReader(goOn(in, from), keyFields, decoder.mapKeys(), say);
             case CSV, SPREADSHEET -> csv(in, from, say);
         };
     }

@@ -10,10 +10,14 @@ import io.throughline.cli.transfer.Excerpt;
 import io.throughline.cli.transfer.LineReader;
 import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Parsed;
+import io.throughline.mapstore.row.CompositeKeys;
+import io.throughline.mapstore.row.KeyType;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +28,16 @@ public final class DocumentReader implements EntryReader {
     private static final int NAMED_FIELDS = 10;
 
     private final JsonLines lines;
-    private final String keyField;
+    private final List<String> keyFields;
+    private final KeyType keys;
     private final Consumer<String> say;
     private final Set<String> kindsOfKeys = new HashSet<>();
 
-    /** @param keyField a field of the document itself, and not of an object in it */
-    public DocumentReader(LineReader lines, String keyField, Consumer<String> say) {
+    /** @param keyFields fields of the document itself, and not of an object in it; several only for a key of several columns */
+    public DocumentReader(LineReader lines, List<String> keyFields, KeyType keys, Consumer<String> say) {
         this.lines = new JsonLines(lines, 0);
-        this.keyField = keyField;
+        this.keyFields = keyFields;
+        this.keys = keys;
         this.say = say;
     }
 
@@ -42,14 +48,14 @@ public final class DocumentReader implements EntryReader {
 
     private Parsed document(Line line, String text, JsonParser parser) throws IOException {
         require(parser.nextToken() == JsonToken.START_OBJECT, "not a JSON object. " + JsonLines.ONE_TO_A_LINE);
-        DocumentKey key = null;
+        Map<String, DocumentKey> parts = new HashMap<>();
         List<String> others = new ArrayList<>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String field = parser.currentName();
             parser.nextToken();
-            if (field.equals(keyField)) {
-                require(key == null, "'" + field + "' comes a second time");
-                key = DocumentKey.read(field, text, parser);
+            if (keyFields.contains(field)) {
+                require(!parts.containsKey(field), "'" + field + "' comes a second time");
+                parts.put(field, DocumentKey.read(field, text, parser));
             } else {
                 parser.skipChildren();
                 if (others.size() < NAMED_FIELDS) {
@@ -58,13 +64,24 @@ public final class DocumentReader implements EntryReader {
             }
         }
         require(parser.nextToken() == null, "something stands behind the object");
-        if (key == null) {
-            return malformed(
-                    line,
-                    "the document has no field '" + keyField + "'"
-                            + (others.isEmpty() ? "" : ", but has " + Excerpt.of(String.join(", ", others)))
-                            + ". Correct --key-column, or leave it out if the file is an export");
+        List<DocumentKey> found = new ArrayList<>();
+        for (String keyField : keyFields) {
+            DocumentKey part = parts.get(keyField);
+            if (part == null) {
+                return malformed(
+                        line,
+                        "the document has no field '" + keyField + "'"
+                                + (others.isEmpty() ? "" : ", but has " + Excerpt.of(String.join(", ", others)))
+                                + ". Correct --key-column. If the file is an export, leave out that option and --all-columns");
+            }
+            found.add(part);
         }
+        DocumentKey key = keys instanceof CompositeKeys composite
+                ? new DocumentKey(
+                        composite.fromParts(
+                                found.stream().map(DocumentKey::text).toList()),
+                        "a list")
+                : found.get(0);
         if (kindsOfKeys.add(key.kind()) && kindsOfKeys.size() == 2) {
             say.accept("line " + line.number() + ": the key is " + key.kind() + ", unlike the keys above. Keys of"
                     + " different types that are spelled alike become one key, and the last line wins");

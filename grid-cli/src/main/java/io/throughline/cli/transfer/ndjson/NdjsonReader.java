@@ -13,6 +13,7 @@ import io.throughline.cli.transfer.LineReader.Line;
 import io.throughline.cli.transfer.Parsed;
 import io.throughline.cli.transfer.TimeColumns;
 import io.throughline.mapstore.compact.CompactSchema;
+import io.throughline.mapstore.row.CompositeKeys;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.row.ValueType;
 import java.io.IOException;
@@ -74,7 +75,7 @@ public final class NdjsonReader implements EntryReader {
             if (field.equals("key") || field.equals(ANY_KEY)) {
                 require(key == null, "'key' comes a second time");
                 anyKey = field.equals(ANY_KEY);
-                key = anyKey ? string(field, parser) : key(parser);
+                key = anyKey ? string(field, parser) : key(text, parser);
             } else if (field.equals(EXPIRES_AT) || field.equals(TimeColumns.EXPIRES_AT)) {
                 expiresAt = time(field, expiresAt, parser);
             } else if (field.equals(MAX_IDLE)) {
@@ -138,7 +139,10 @@ public final class NdjsonReader implements EntryReader {
         return new Parsed.Schema(line.number(), line.end(), line.number() + 1, schema);
     }
 
-    private String key(JsonParser parser) throws IOException {
+    private String key(String text, JsonParser parser) throws IOException {
+        if (parser.currentToken() == JsonToken.START_ARRAY && keys instanceof CompositeKeys) {
+            return JsonText.raw(text, parser);
+        }
         // Where the type is not known, EntryDecoder refuses the entry and says how to name the type.
         if (parser.currentToken().isNumeric()
                 && (keys.isSerialized() || Number.class.isAssignableFrom(keys.javaType()))) {

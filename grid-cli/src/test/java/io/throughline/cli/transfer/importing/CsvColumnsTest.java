@@ -20,6 +20,7 @@ import io.throughline.cli.transfer.csv.Spellings.DateOrder;
 import io.throughline.cli.transfer.csv.Spellings.DecimalMark;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.Column;
+import io.throughline.mapstore.config.TableShape.KeyPart;
 import io.throughline.mapstore.config.TableShape.Kind;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.row.KeyType;
@@ -64,7 +65,7 @@ class CsvColumnsTest {
         ColumnOptions columns = new ColumnOptions(
                 table,
                 Map.of(),
-                List.of(table.key().name()),
+                List.of(),
                 false,
                 Map.of(),
                 Stream.of(ignored).collect(Collectors.toMap(name -> name, name -> "unwanted")),
@@ -109,6 +110,58 @@ class CsvColumnsTest {
         assertThat(said).hasSize(2);
         assertThat(said.get(0)).contains("total (read only)");
         assertThat(said.get(1)).contains("JSON's null");
+    }
+
+    private static TableShape stock() {
+        List<Column> key = List.of(column("id", Kind.BIGINT), column("country", Kind.TEXT), column("day", Kind.DATE));
+        return new TableShape(
+                "public.stock",
+                false,
+                key.get(0),
+                0,
+                false,
+                Stream.concat(key.stream(), Stream.of(column("value", Kind.INTEGER)))
+                        .toList(),
+                false,
+                key.stream().map(column -> new KeyPart(column, 0)).toList());
+    }
+
+    @Test
+    void a_key_of_several_columns_is_made_from_their_cells() throws IOException {
+        List<String> rows = read("""
+                Day,value,country,id
+                31 Jan 2026,5,NA,007
+                infinity,6,"a, ""b"" ",8
+                2026-01-31,7,,9
+                NULL,7,DE,9
+                2026-01-31,7,DE ,9
+                01/02/2026,7,DE,9
+                """, into(stock(), UNTOLD));
+
+        assertThat(rows)
+                .hasSize(6)
+                .startsWith(
+                        "[7, \"NA\", \"2026-01-31\"]={\"value\":5}",
+                        "[8, \"a, \\\"b\\\" \", \"infinity\"]={\"value\":6}");
+        assertThat(rows.get(2)).contains("'country' is empty");
+        assertThat(rows.get(3)).contains("'day' is NULL");
+        assertThat(rows.get(4)).contains("'country' begins or ends with a space");
+        assertThat(rows.get(5)).contains("--date-order");
+    }
+
+    @Test
+    void a_file_has_all_columns_of_the_key_or_one_with_whole_keys() throws IOException {
+        assertThatThrownBy(() -> read("id,day,value\n", into(stock(), UNTOLD)))
+                .hasMessageContaining("no column 'country'");
+        assertThatThrownBy(() -> read("id,country,day\n", withKeyColumn("id")))
+                .hasMessageContaining("only a part of the key");
+        assertThat(read("whole;id;value\n7,NA,2026-01-31;7;5\n", withKeyColumn("whole")))
+                .containsExactly("7,NA,2026-01-31={\"id\":7,\"value\":5}");
+    }
+
+    private static CsvOptions withKeyColumn(String name) {
+        ColumnOptions columns = new ColumnOptions(stock(), Map.of(), List.of(name), false, Map.of(), Map.of(), UNTOLD);
+        return new CsvOptions(name, "value", null, null, false, null, columns);
     }
 
     @Test

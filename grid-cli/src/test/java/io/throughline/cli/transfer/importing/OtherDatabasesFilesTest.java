@@ -199,7 +199,9 @@ class OtherDatabasesFilesTest {
     }
 
     private List<Parsed> documents(String content) throws IOException {
-        return read(new ImportFile(PIPE, FileFormat.NDJSON, null, JSON, KEY_AND_VALUE, Limits.DEFAULT, "_id"), content);
+        return read(
+                new ImportFile(PIPE, FileFormat.NDJSON, null, JSON, KEY_AND_VALUE, Limits.DEFAULT, List.of("_id")),
+                content);
     }
 
     @ParameterizedTest
