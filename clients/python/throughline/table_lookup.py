@@ -62,7 +62,7 @@ SELECT DISTINCT ON (attnum) attname AS name,
     EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisunique AND indisvalid AND indimmediate
         AND indpred IS NULL AND indnkeyatts = 1 AND indkey[0] = attnum) AS is_unique,
     (SELECT array_position(conkey, attnum) FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p') AS key_position,
-    EXISTS (SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'p' AND condeferrable) AS key_is_deferrable,
+    EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisprimary AND NOT (indimmediate AND indisvalid)) AS key_is_lax,
     EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND (indisunique OR indisexclusion) AND attnum = ANY (indkey))
         AS can_collide
 FROM own JOIN step ON number = attnum JOIN pg_type ON pg_type.oid = type
@@ -145,7 +145,7 @@ def _can_be_key(attributes: list[Any], is_view: bool) -> bool:
     if not attributes or any(each.in_array or not each.deterministic for each in attributes):
         return False
     if len(attributes) > 1:
-        return all(each.kind in _PART_KINDS and not each.key_is_deferrable for each in attributes)
+        return all(each.kind in _PART_KINDS and not each.key_is_lax for each in attributes)
     return attributes[0].kind in _KEY_FORMATS and (attributes[0].is_unique or is_view)
 
 
