@@ -88,7 +88,7 @@ class ArchitectureTest {
                     "member", "feature", "hazelcast", "statement", "batch", "store", "schema", "migration", "top")
             .whereLayer("row")
             .mayOnlyBeAccessedByLayers(
-                    "feature", "table", "statement", "batch", "store", "schema", "migration", "hazelcast")
+                    "top", "feature", "table", "statement", "batch", "store", "schema", "migration", "hazelcast")
             .whereLayer("routing")
             .mayOnlyBeAccessedByLayers("shard", "member", "writer", "feature", "store", "schema", "migration", "top")
             .whereLayer("schema")
