@@ -24,6 +24,7 @@ import io.throughline.torture.clients.ResilientCalls;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.SqlClient;
+import io.throughline.torture.format.Formats;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.grid.TortureUser;
 import io.throughline.torture.history.ClientKind;
@@ -136,8 +137,10 @@ final class Roster {
 
     @SuppressWarnings("unchecked") // the map checks the class of each key
     private ResilientKeyedMap<Object, Object> map(ResilientGrid resilient, String name) {
+        KeyFormat ofRun = grid.config().map(MapName.KV.text()).orElseThrow().keyFormat();
+        KeyFormat ofOrders = Formats.hasCompositeOrders(ofRun) ? KeyFormat.TEXT : KeyFormat.LONG;
         KeyFormat format = name.equals(MapName.ORDERS.text())
-                ? KeyFormat.LONG
+                ? ofOrders
                 : grid.config().map(name).orElseThrow().keyFormat();
         Class<?> keyType =
                 format == KeyFormat.ANY ? Object.class : KeyType.of(format).javaType();

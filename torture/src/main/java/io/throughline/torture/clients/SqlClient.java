@@ -8,6 +8,7 @@ import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.torture.format.KeyTexts;
+import io.throughline.torture.format.OrderRows;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.grid.OrdersTable;
 import io.throughline.torture.grid.OwnerConnections;
@@ -26,6 +27,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Types;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,15 +43,17 @@ public final class SqlClient implements TortureClient {
             ON CONFLICT (key) DO UPDATE SET value = excluded.value, written_at = excluded.written_at""";
     private static final String REMOVE_ENTRY =
             "UPDATE kv.entries SET value = NULL, written_at = clock_timestamp() WHERE key = ? AND value IS NOT NULL";
+
+    // In the statements on orders, KEY stands for the key's columns, and PARTS for a parameter for each.
     private static final String PUT_ORDER = """
-            INSERT INTO shop.orders (id, note, amount, due)
-            SELECT ?, note, amount, due FROM json_populate_record(NULL::shop.orders, ?)
-            ON CONFLICT (id) DO UPDATE SET note = excluded.note, amount = excluded.amount""";
-    private static final String REMOVE_ORDER = "DELETE FROM shop.orders WHERE id = ?";
+            INSERT INTO shop.orders (KEY, note, amount, due)
+            SELECT PARTS, note, amount, due FROM json_populate_record(NULL::shop.orders, ?)
+            ON CONFLICT (KEY) DO UPDATE SET note = excluded.note, amount = excluded.amount""";
+    private static final String REMOVE_ORDER = "DELETE FROM shop.orders WHERE (KEY) = (PARTS)";
 
     private static final String COUNT_ORDER = """
-            INSERT INTO shop.orders (id, note, amount, due) VALUES (?, 1, 1.01, '2030-01-31')
-            ON CONFLICT (id) DO UPDATE SET note = orders.note::bigint + 1, amount = orders.amount + 1 RETURNING note""";
+            INSERT INTO shop.orders (KEY, note, amount, due) VALUES (PARTS, 1, 1.01, '2030-01-31')
+            ON CONFLICT (KEY) DO UPDATE SET note = orders.note::bigint + 1, amount = orders.amount + 1 RETURNING note""";
 
     private static final int NO_PARTITION = -1;
 
@@ -178,12 +182,17 @@ public final class SqlClient implements TortureClient {
     }
 
     private static Write ofOrder(Object key, Action action) {
-        if (action instanceof Action.Increment) {
-            return new Write(NO_PARTITION, COUNT_ORDER, List.of(key));
+        List<Object> parameters = new ArrayList<>(OrderRows.parts(key));
+        boolean composite = parameters.size() > 1;
+        String sql = action instanceof Action.Increment ? COUNT_ORDER : REMOVE_ORDER;
+        if (action instanceof Action.Put put) {
+            sql = PUT_ORDER;
+            parameters.add(ValueTexts.ORDER.value(put.value()));
         }
-        return action instanceof Action.Put put
-                ? new Write(NO_PARTITION, PUT_ORDER, List.of(key, ValueTexts.ORDER.value(put.value())))
-                : new Write(NO_PARTITION, REMOVE_ORDER, List.of(key));
+        return new Write(
+                NO_PARTITION,
+                sql.replace("KEY", composite ? "id, day" : "id").replace("PARTS", composite ? "?, ?" : "?"),
+                parameters);
     }
 
     private Write ofEntry(Object key, Action action) {

@@ -17,6 +17,11 @@ public record Formats(KeyFormat keys, ValueFormat values) {
         return all.get(Math.floorMod(seed, all.size()));
     }
 
+    /** Tells whether the user's table has a key of two columns in a run with this key format. Otherwise its key is one {@code bigint}. */
+    public static boolean hasCompositeOrders(KeyFormat keys) {
+        return keys == KeyFormat.TEXT;
+    }
+
     public String keyFormat() {
         return keys.name().toLowerCase(Locale.ROOT);
     }

@@ -43,7 +43,7 @@ public final class KeyTable {
     public synchronized String key(String name) {
         String key = keysByName.get(name);
         if (key == null) {
-            key = newKey(name, Workload.ofKey(name).map() == MapName.ORDERS ? KeyFormat.LONG : format);
+            key = Workload.ofKey(name).map() == MapName.ORDERS ? newKeyOfOrder(name) : newKey(name, format);
             if (!key.equals(name)) {
                 keysByName.put(name, key);
                 namesByKey.put(key, name);
@@ -70,6 +70,13 @@ public final class KeyTable {
             case UUID -> nextInPartitionOf(name, as, number -> new UUID(number, ~number));
             case ANY -> newKeyOfAnyType(name);
         };
+    }
+
+    /** Many composite keys share each part, so a statement that compared only one part would reach other keys' rows. */
+    private String newKeyOfOrder(String name) {
+        return Formats.hasCompositeOrders(format)
+                ? nextInPartitionOf(name, KeyFormat.TEXT, number -> OrderRows.compositeKey(lastNumber))
+                : newKey(name, KeyFormat.LONG);
     }
 
     private String newKeyOfAnyType(String name) {

@@ -83,7 +83,7 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
                                     readRows(
                                             connection,
                                             map,
-                                            decoder.of(map),
+                                            decoder,
                                             schemas,
                                             values,
                                             (key, end) -> ends.put(
@@ -136,13 +136,15 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
     private static void readRows(
             Connection connection,
             MapName map,
-            RowDecoder decoder,
+            RowDecoder ofRun,
             LongPredicate schemas,
             Map<String, Optional<String>> values,
             BiConsumer<String, Instant> ends)
             throws SQLException {
+        RowDecoder decoder = ofRun.of(map);
         String endColumn = map == MapName.TIMED || map == MapName.HOT_PLAIN ? "expires_at" : "NULL::timestamptz";
-        String table = map == MapName.ORDERS ? OrdersTable.ENTRIES : map.text() + ".entries";
+        String table =
+                map == MapName.ORDERS ? OrdersTable.entries(ofRun.formats().keys()) : map.text() + ".entries";
         String served = map != MapName.ORDERS && RoutesTable.read(connection).isPresent() ? SERVED : "true";
         Object after = null;
         for (int read = PAGE; read == PAGE; ) {

@@ -6,6 +6,8 @@ import io.throughline.cli.folder.GridDirectory;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Overview;
+import io.throughline.mapstore.config.KeyFormat;
+import io.throughline.torture.format.Formats;
 import io.throughline.torture.history.Action;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,14 +21,12 @@ public final class OrdersTable {
 
     public static final String NAME = "shop.orders";
 
-    /** The rows, with the columns that a table of ours has. */
-    static final String ENTRIES = "(SELECT id AS key, row_to_json(orders)::text AS value FROM " + NAME + ") AS entries";
-
     /** It may run twice, because a grid starts again if another program has taken a member's port. */
+    @SuppressWarnings("InlineFormatString")
     private static final String CREATE = """
             CREATE SCHEMA IF NOT EXISTS shop;
             CREATE TABLE IF NOT EXISTS shop.orders (
-                id      bigint PRIMARY KEY,
+                %s,
                 note    text NOT NULL CHECK (NOT starts_with(note, '%s')),
                 amount  numeric(12, 2) NOT NULL,
                 due     date NOT NULL,
@@ -40,12 +40,21 @@ public final class OrdersTable {
             CREATE OR REPLACE TRIGGER set_label BEFORE INSERT OR UPDATE ON shop.orders
                 FOR EACH ROW EXECUTE FUNCTION shop.set_label();
             GRANT USAGE ON SCHEMA shop TO throughline;
-            GRANT SELECT, INSERT, UPDATE, DELETE ON shop.orders TO throughline""".formatted(Action.Put.INVALID);
+            GRANT SELECT, INSERT, UPDATE, DELETE ON shop.orders TO throughline""";
 
     private OrdersTable() {}
 
+    /** Returns the rows, with the columns that a table of ours has. */
+    static String entries(KeyFormat keysOfRun) {
+        String key = Formats.hasCompositeOrders(keysOfRun) ? "jsonb_build_array(id, day)::text" : "id";
+        return "(SELECT " + key + " AS key, row_to_json(orders)::text AS value FROM " + NAME + ") AS entries";
+    }
+
     /** Call it when the grid's shards run, and before its members start. */
-    static void create(GridDirectory directory) {
+    static void create(GridDirectory directory, KeyFormat keysOfRun) {
+        String key = Formats.hasCompositeOrders(keysOfRun)
+                ? "id bigint, day date, PRIMARY KEY (id, day)"
+                : "id bigint PRIMARY KEY";
         Overview servers = LocalShards.describe(directory.postgres());
         Node primary = servers.shards().stream()
                 .filter(shard -> shard.name().equals(SHARD))
@@ -54,7 +63,7 @@ public final class OrdersTable {
                 .primary();
         try (Connection connection = new OwnerConnections(directory).connect(primary.address(), "");
                 Statement statement = connection.createStatement()) {
-            statement.execute(CREATE);
+            statement.execute(CREATE.formatted(key, Action.Put.INVALID));
         } catch (SQLException e) {
             throw new CommandFailed(
                     ExitCode.FAILED,

@@ -59,7 +59,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
 
     @Override
     public List<String> addresses(List<Integer> ports) {
-        OrdersTable.create(directory);
+        OrdersTable.create(directory, needs.formats().keys());
 
         write(
                 directory.throughlineYaml(),

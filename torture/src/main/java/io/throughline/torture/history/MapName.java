@@ -10,7 +10,7 @@ public enum MapName {
     KV,
     /** Has {@code entry-ttl: row} and {@code whole-map-calls: stored}. */
     TIMED,
-    /** Stands in front of a user's own table. Its formats are the same in every run. */
+    /** Stands in front of a user's own table. Its values are JSON in every run, and its key has one column or two. */
     ORDERS,
     /** Is declared only by a pattern, so its table has the column {@code map}. */
     CARTS,

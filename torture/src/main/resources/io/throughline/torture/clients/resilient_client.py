@@ -85,8 +85,9 @@ def order_put(text):
 
 
 def order_row(key, text):
+    key_fields = '{},"day":"{}"'.format(*json.loads(key)) if isinstance(key, str) else key
     return HazelcastJsonValue(
-        f'{{"id":{key},"note":"{text}","amount":{text.rpartition("-")[2]}.01,"due":"2030-01-31",'
+        f'{{"id":{key_fields},"note":"{text}","amount":{text.rpartition("-")[2]}.01,"due":"2030-01-31",'
         f'"status":"new","label":"{text.upper()}"}}'
     )
 

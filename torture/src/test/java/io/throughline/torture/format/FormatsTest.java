@@ -69,6 +69,7 @@ final class FormatsTest {
         assertThat(types(keys, "reg-direct")).containsOnly("string", "long", "uuid", "compact");
         assertThat(types(keys, "routed")).containsOnly("string");
         assertThat(types(keys, "table-mixed")).containsOnly("long");
+        assertThat(new KeyTable(KeyFormat.TEXT, JAVA).key("table-mixed-0-1")).startsWith("[");
     }
 
     @ParameterizedTest
