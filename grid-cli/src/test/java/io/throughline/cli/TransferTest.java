@@ -106,7 +106,7 @@ class TransferTest {
         assertThat(exported("documents", "accounts.ndjson", "5ca4bbc7"))
                 .containsExactly("{\"key\":\"5ca4bbc7a2dd94ee5816238c\",\"value\":" + document + "}");
         assertThat(grid.grid("import", "kv", file, "--key-column", "_id")
-                        .expect(ExitCode.USAGE)
+                        .expect(ExitCode.BAD_INPUT)
                         .err())
                 .contains("value-format: json");
     }

@@ -302,6 +302,9 @@ public @Command(
 
     /** Returns none if the lines are entries, as in an export. Naming an export's own fields changes nothing, as in CSV. */
     private List<String> keyFields(GridMapConfig target, boolean ofJson) {
+        if (!ofJson || valueColumn != null) {
+            return List.of();
+        }
         UserTableConfig table = target.userTable();
         List<String> fields = List.of();
         if (keyColumn != null && (!keyColumn.equals("key") || columns.allColumns())) {
@@ -321,17 +324,6 @@ public @Command(
                     "The key of map '" + target.name() + "' has several columns. Pass --all-columns in place of"
                             + " --key-column, and the import takes the key from each document's fields.");
         }
-        if (valueColumn != null && (ofDocuments || !valueColumn.equals("value"))) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "--value-column needs a CSV file. With --key-column alone, each line of NDJSON is a whole value.");
-        }
-        if (ofDocuments && !ofJson) {
-            throw new CommandFailed(
-                    ExitCode.USAGE,
-                    "With --key-column, each line of NDJSON is a JSON document. That needs a map with value-format:"
-                            + " json, or --value-format json for a map of any.");
-        }
         return fields;
     }
 
@@ -339,11 +331,16 @@ public @Command(
     private void warnOfIdleOptions(Screen screen, FileFormat wanted, Table table, CsvOptions csv, boolean ofDocuments) {
         Map<String, String> idle = new LinkedHashMap<>();
         if (wanted == FileFormat.NDJSON) {
-            List.of("--separator", "--escapes", "--null", "--skip-null")
+            List.of("--separator", "--escapes", "--null", "--skip-null", "--value-column")
                     .forEach(option -> idle.put(option, "the file is read as NDJSON, and not as CSV"));
         }
         if (ofDocuments) {
             idle.put("--ignore-expiry", "whole documents have no expiry times");
+        } else if (wanted == FileFormat.NDJSON) {
+            idle.put(
+                    "--key-column",
+                    "each line is read as a key and a value. Whole documents need a map with value-format: json, or"
+                            + " --value-format json for a map of any, and no --value-column");
         }
         ColumnOptions cells = csv.columns();
         boolean readsExpiry = table.has(Trait.ROW_ENDS) && !ignoreExpiry && !ofDocuments;
