@@ -22,7 +22,7 @@ import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.Sending;
 import io.throughline.localpostgres.Secrets;
-import io.throughline.localpostgres.UnusualSettings;
+import io.throughline.localpostgres.handmade.UnusualSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -185,6 +185,7 @@ class SecuringTest {
     }
 
     @Test
+    @Tag("soak")
     void users_audit_and_export_a_table_with_a_key_of_several_columns() throws IOException {
         assertThat(upOnPostgres("--secure", "--table=prices").out())
                 .contains("./grid get prices '[1, \"a\"]'", ".get(\"[1, \\\"a\\\"]\")", ".get('[1, \"a\"]')");

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.throughline.admin.Inspection;
-import io.throughline.localpostgres.UnusualSettings;
+import io.throughline.localpostgres.handmade.UnusualSettings;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.fixture.EmbeddedGrid;

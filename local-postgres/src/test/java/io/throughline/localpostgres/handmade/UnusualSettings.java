@@ -1,4 +1,4 @@
-package io.throughline.localpostgres;
+package io.throughline.localpostgres.handmade;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
