@@ -16,6 +16,9 @@ public record NullMarkers(Set<String> spellings, boolean named) {
     /** As PostgreSQL writes CSV. */
     public static final NullMarkers EMPTY_CELL = new NullMarkers(Set.of(""), false);
 
+    /** NULL in COPY's text format, where an empty cell is an empty string unless the user names it. */
+    static final String ESCAPED = "\\N";
+
     /** Databases and programs write these, and an empty cell beside them is an empty string. */
     static final Set<String> OF_DATABASES = Set.of("NULL", "null", "\\N", "(null)", "(NULL)", "<null>", "[NULL]");
 
@@ -41,14 +44,29 @@ public record NullMarkers(Set<String> spellings, boolean named) {
         return cell.quoted() && !escapes ? '"' + cell.text() + '"' : text;
     }
 
-    /** With escapes, {@link CsvFields} has turned {@code \N} into an empty cell, which is NULL whatever else is. */
+    /**
+     * With escapes, {@link CsvFields} has turned {@code \N} into an empty cell, which is NULL whatever else is.
+     * A cell that still has these characters was escaped in the file, and is text.
+     */
     boolean match(CsvField cell, boolean escapes) {
         String spelling = spelling(cell, escapes);
-        return spellings.contains(spelling) || (escapes && spelling.isEmpty());
+        if (escapes && cell.text().isEmpty()) {
+            return !cell.quoted() || (named && spellings.contains(""));
+        }
+        return spellings.contains(spelling) && !(escapes && spelling.equals(ESCAPED));
+    }
+
+    /** Returns the options that name these markers. */
+    public String options(boolean escapes) {
+        return spellings.stream()
+                .map(spelling -> spelling.isEmpty() && escapes && !named ? ESCAPED : spelling)
+                .sorted()
+                .map(NullMarkers::option)
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the option that names this marker, quoted for a shell. */
-    public static String option(String spelling) {
+    static String option(String spelling) {
         return "--null " + (spelling.matches("[A-Za-z/]+") ? spelling : "'" + spelling + "'");
     }
 }

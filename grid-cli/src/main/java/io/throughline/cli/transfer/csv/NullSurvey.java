@@ -42,6 +42,8 @@ final class NullSurvey {
     /** Whether a spelling was NULL in the columns of text, for each spelling that has been decided. */
     private final Map<String, Boolean> decided = new HashMap<>();
 
+    private boolean saidEmptyIsNull;
+
     private record Cell(long line, int place) {}
 
     private static final class Sightings {
@@ -64,6 +66,8 @@ final class NullSurvey {
             boolean isText = columns.holdsText(place);
             if (field.text().isEmpty() && !field.quoted()) {
                 note(empty, new Cell(line, place), isText);
+            } else if (escapes && text.equals(NullMarkers.ESCAPED)) {
+                withBareText.set(place);
             } else if (isText ? NullMarkers.isCommon(text) : columns.isForeignMarker(place, text)) {
                 Sightings seen = markers.computeIfAbsent(NullMarkers.spelling(field, escapes), key -> new Sightings());
                 note(seen, new Cell(line, place), isText);
@@ -114,8 +118,23 @@ final class NullSurvey {
                         + ofDatabases.get(0) + ". Pass " + NullMarkers.option(ofDatabases.get(0))
                         + " --null '' if both are NULL");
             }
+            if (emptyIsNull && !escapes && empty.firstTyped == null) {
+                sayEmptyIsNull();
+            }
         }
         return new NullMarkers(nulls, false);
+    }
+
+    /** A file whose other columns have a database's marker may mean an empty string. Earlier releases read NULL there too. */
+    private void sayEmptyIsNull() {
+        markers.forEach((spelling, seen) -> {
+            if (!saidEmptyIsNull && seen.firstTyped != null && NullMarkers.OF_DATABASES.contains(spelling)) {
+                say.accept("An empty cell of text is read as NULL, although " + has(seen.firstTyped, spelling)
+                        + ". Pass " + NullMarkers.option(spelling)
+                        + " if it is an empty string, or --null '' if it is NULL");
+                saidEmptyIsNull = true;
+            }
+        });
     }
 
     private boolean isNull(String spelling, Sightings seen) {
@@ -136,19 +155,24 @@ final class NullSurvey {
                     + NullMarkers.option(spelling) + " if it means NULL"
                     + (typed != null && word
                             ? ", and put quotes around the cells in which it is text"
-                            : ", or --null '' if it is text"));
+                            : ", or " + asText() + " if it is text"));
         }
         if (earlier == null && isNull) {
             say.accept(spelling + " is read as NULL in all columns, because "
                     + (amongQuoted || typed == null
                             ? "the file's text has quotes"
                             : "it cannot be a value in " + where(typed))
-                    + ". Pass --null '' if it is text in " + where(text));
+                    + ". Pass " + asText() + " if it is text in " + where(text));
         } else if (earlier == null && !quoted) {
             say.accept(has(text, spelling) + ", which is read as text in all columns of text. Pass "
-                    + NullMarkers.option(spelling) + " if it means NULL, or --null '' if it is text");
+                    + NullMarkers.option(spelling) + " if it means NULL, or " + asText() + " if it is text");
         }
         return isNull;
+    }
+
+    /** Returns the option that leaves only the format's own marker. */
+    private String asText() {
+        return NullMarkers.EMPTY_CELL.options(escapes);
     }
 
     private String has(Cell cell, String spelling) {

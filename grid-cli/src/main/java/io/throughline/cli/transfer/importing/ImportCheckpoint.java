@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Where an import of this file into this map has come to. It counts only while everything before that place is as it was: a
@@ -111,8 +110,8 @@ final class ImportCheckpoint implements AutoCloseable {
         return options(Objects.requireNonNullElse(file.csv().nulls(), NullMarkers.EMPTY_CELL));
     }
 
-    private static String options(NullMarkers nulls) {
-        return nulls.spellings().stream().sorted().map(NullMarkers::option).collect(Collectors.joining(" "));
+    private String options(NullMarkers nulls) {
+        return nulls.options(Boolean.TRUE.equals(file.csv().escapes()));
     }
 
     private String columns() {

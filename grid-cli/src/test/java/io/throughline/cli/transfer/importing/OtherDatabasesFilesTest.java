@@ -106,6 +106,7 @@ class OtherDatabasesFilesTest {
             a,null,null                     | null,null                 | read as NULL in all columns
             a,#N/A,#N/A b,1,                | null,null 1,null          | read as NULL in all columns
             a,NULL,NULL b,1,                | null,null 1,""            | read as an empty string
+            a,NULL,x b,1,                   | null,"x" 1,null           | Pass --null NULL if it is an empty string
             a,NULL,NULL b,,                 | null,null null,null       | read as NULL in all columns
             a,"NULL","NULL"                 | null,null                 | read as NULL in all columns
             a,1,NA b,2,"x" c,NA,"NA"        | 1,null 2,"x" null,"NA"    | text has quotes
@@ -166,6 +167,32 @@ class OtherDatabasesFilesTest {
     void the_text_format_keeps_the_word_unless_the_file_has_it_for_a_number() throws IOException {
         assertThat(fromPipe(csv("a,1,NULL b,\\N,\\N c,2,"), columns(true))).isEqualTo("1,\"NULL\" null,null 2,\"\"");
         assertThat(fromPipe(csv("a,NULL,NULL c,2,"), columns(true))).isEqualTo("null,null 2,\"\"");
+    }
+
+    @Test
+    void the_text_format_has_the_marker_that_copy_was_given() throws IOException {
+        String rows = csv("a,1, b,2,\\N c,3,\\\\N d,4,NULL");
+        String asByDefault = "1,\"\" 2,null 3,\"\\\\N\" 4,\"NULL\"";
+
+        assertThat(fromPipe(rows, columns(true))).isEqualTo(asByDefault);
+        assertThat(said)
+                .filteredOn(line -> line.contains(" has "))
+                .singleElement()
+                .asString()
+                .contains("has NULL", "--null '\\N' if it is text");
+        assertThat(fromPipe(rows, columns(true, "\\N"))).isEqualTo(asByDefault);
+        assertThat(fromPipe(rows, columns(true, ""))).startsWith("1,null 2,null");
+
+        Position second = new Position(12, 3);
+        try (ImportCheckpoint first = new ImportCheckpoint(file(rows, columns(true)), "m");
+                ImportCheckpoint same = new ImportCheckpoint(file(rows, columns(true, "\\N")), "m");
+                ImportCheckpoint other = new ImportCheckpoint(file(rows, columns(true, "")), "m")) {
+            first.noteWritten(1);
+            first.write(() -> second);
+
+            assertThat(same.read(said::add)).contains(second);
+            assertThatThrownBy(() -> other.read(said::add)).hasMessageContainingAll("--null '\\N'", "--restart");
+        }
     }
 
     @Test
