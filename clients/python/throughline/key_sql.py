@@ -36,14 +36,14 @@ class SeveralColumns:
         self._types = [_TYPES.get(kind, kind) for kind in kinds]
         self._keys = keys
         self.sent = f"jsonb_build_array({', '.join(map(_printed, columns, self._types))})::text"
-        row, wanted = f"({', '.join(columns)})", f"({', '.join(self.columns_of('source.key'))})"
-        self.joins_source = f"{self._each('source.key', '{} = ANY (ARRAY[{}])')} AND {row} >= {wanted} AND {row} <= {wanted}"
+        nulls = [f"(SELECT NULL::{type})" for type in self._types]
+        self.joins_source = f"({self.equals('source.key')} OR {self._equal(nulls)})"
 
     def columns_of(self, key: str) -> list[str]:
         return [f"({key}::jsonb ->> {index})::{type}" for index, type in enumerate(self._types)]
 
     def equals(self, key: str) -> str:
-        return self._each(key, "{} = {}")
+        return self._equal(self.columns_of(key))
 
     def among_keys(self, query: str) -> str:
         return f"USING ({query} OFFSET 0) AS source WHERE {self.joins_source}"
@@ -52,8 +52,8 @@ class SeveralColumns:
         return f"""SELECT found.* FROM (SELECT DISTINCT unnest({self._keys})) AS wanted (key),
             LATERAL ({select} WHERE {self.equals("wanted.key")}{further} OFFSET 0) AS found"""
 
-    def _each(self, key: str, comparison: str) -> str:
-        return " AND ".join(map(comparison.format, self._columns, self.columns_of(key)))
+    def _equal(self, parts: list[str]) -> str:
+        return " AND ".join(map("{} = {}".format, self._columns, parts))
 
 
 def _printed(column: str, type: str) -> str:

@@ -55,12 +55,13 @@ record SeveralColumns(List<Column> columns) implements KeySql {
 
     @Override
     public String is(String key) {
-        return each(key, "%s = %s");
+        return equal(columnsOf(key));
     }
 
     /**
-     * MERGE and DELETE have no LATERAL. Given equalities, a plan for a small table hashes or merges all of it. These forms allow only a nested
-     * loop. Before version 17, PostgreSQL may use ANY on the index's first column alone, and then the two bounds lead it to the row.
+     * MERGE and DELETE have no LATERAL. Given plain equalities, a plan for a small table hashes or merges all of it. An OR allows only a
+     * nested loop. Its second half is never true, but the planner cannot know that, and the index serves both halves. The form {@code = ANY}
+     * would not do, because before version 17 PostgreSQL may search the index by its first column alone.
      */
     @Override
     public String joinsSource(UserStatements.Arrays arrays) {
@@ -68,15 +69,15 @@ record SeveralColumns(List<Column> columns) implements KeySql {
     }
 
     private String joinsSource() {
-        String wanted = "(" + String.join(", ", columnsOf("source.key")) + ")";
-        return each("source.key", "%s = ANY (ARRAY[%s])") + " AND " + value() + " >= " + wanted + " AND " + value()
-                + " <= " + wanted;
+        List<String> nulls = columns.stream()
+                .map(column -> "(SELECT NULL::" + type(column) + ")")
+                .toList();
+        return "(" + is("source.key") + " OR " + equal(nulls) + ")";
     }
 
-    private String each(String key, String comparison) {
-        List<String> parts = columnsOf(key);
+    private String equal(List<String> parts) {
         return IntStream.range(0, columns.size())
-                .mapToObj(index -> comparison.formatted(TargetColumns.column(columns.get(index)), parts.get(index)))
+                .mapToObj(index -> TargetColumns.column(columns.get(index)) + " = " + parts.get(index))
                 .collect(Collectors.joining(" AND "));
     }
 

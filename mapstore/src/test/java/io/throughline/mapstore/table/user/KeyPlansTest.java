@@ -3,6 +3,7 @@ package io.throughline.mapstore.table.user;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -10,66 +11,101 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.row.KeyType;
 import io.throughline.mapstore.schema.UserTables;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Members keep their plans, so a plan for an empty table must still find a key of several columns through the index. */
 @ExtendWith(SharedShards.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KeyPlansTest {
 
     private static final int KEYS = 100;
 
-    private static final String ROWS_READ = """
-            SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace = 'shop'::regnamespace""";
+    private static final String TABLE = """
+            CREATE TABLE shop.lines (tenant bigint, line integer, amount integer, PRIMARY KEY (tenant, line))
+                WITH (autovacuum_enabled = off)""";
+
+    /** Only the pages show a scan that passes over entries of the index. */
+    private static final String READ = """
+            SELECT sum(pg_stat_get_xact_tuples_returned(oid)), sum(pg_stat_get_xact_blocks_fetched(oid))
+            FROM pg_class WHERE relnamespace = 'shop'::regnamespace""";
 
     private record Parameters(String keys, String documents, String deadlines, String ids)
             implements UserStatements.Arrays {}
+
+    private record Read(long rows, long pages) {}
+
+    private final List<HandMadeServer> servers = new ArrayList<>();
+    private List<String> statements = List.of();
+
+    /** PostgreSQL 17 has changed how an index is searched, so Debian's older version runs too. */
+    @BeforeAll
+    void start(GridDatabase database) {
+        Shop.create(database, TABLE);
+        statements = statements(database);
+        servers.add(HandMadeServer.start("fsync = off"));
+        if (Files.exists(HandMadeServer.installedPrograms())) {
+            servers.add(HandMadeServer.start(HandMadeServer.installedPrograms(), "fsync = off"));
+        }
+    }
+
+    @AfterAll
+    void stop() {
+        servers.forEach(HandMadeServer::close);
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             SELECT                            | SELECT
             SELECT                            | VACUUM ANALYZE shop.lines
-            CREATE INDEX ON lines (line)      | SELECT
-            CREATE INDEX ON lines (line)      | INSERT INTO shop.lines VALUES (-1, 1), (-1, 2), (-2, 1); ANALYZE shop.lines
+            CREATE INDEX ON shop.lines (line) | INSERT INTO shop.lines VALUES (-1, 1), (-1, 2), (-2, 1); ANALYZE shop.lines
             """)
-    void a_batch_of_100_keys_reads_about_100_rows_of_200_000(String index, String statistics, GridDatabase database)
-            throws SQLException {
-        database.execute(Shop.SHARD, "DROP SCHEMA IF EXISTS shop CASCADE");
-        Shop shop = Shop.create(database, """
-                CREATE TABLE lines (tenant bigint, line integer, amount integer, PRIMARY KEY (tenant, line))
-                    WITH (autovacuum_enabled = off);""" + index);
-        shop.execute(statistics);
-        List<String> statements = statements(database);
-
-        try (Connection connection = database.connect(Shop.SHARD);
-                Statement session = connection.createStatement()) {
-            session.execute("SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off");
-            for (int each = 0; each < statements.size(); each++) {
-                session.execute("PREPARE p%d (text[], text[]) AS %s".formatted(each, statements.get(each)));
-                session.execute("EXECUTE p%d ('{}', '{}')".formatted(each));
+    void a_batch_of_100_keys_reads_about_100_rows_of_200_000(String index, String statistics) throws SQLException {
+        for (HandMadeServer server : servers) {
+            server.execute(
+                    "postgres", "DROP SCHEMA IF EXISTS shop CASCADE", "CREATE SCHEMA shop", TABLE, index, statistics);
+            try (Connection connection = server.connect("postgres");
+                    Statement session = connection.createStatement()) {
+                session.execute("SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off");
+                for (int each = 0; each < statements.size(); each++) {
+                    session.execute("PREPARE p%d (text[], text[]) AS %s".formatted(each, statements.get(each)));
+                    session.execute("EXECUTE p%d ('{}', '{}')".formatted(each));
+                }
+                server.execute(
+                        "postgres",
+                        "INSERT INTO shop.lines SELECT n / 20000, n % 20000 FROM generate_series(0, 199999) AS n");
+                connection.setAutoCommit(false);
+                assertReadLittle(session);
+                connection.rollback();
             }
-            shop.execute("INSERT INTO shop.lines SELECT n / 2000, n % 2000 FROM generate_series(0, 199999) AS n");
-            String keys = IntStream.range(0, KEYS)
-                    .mapToObj(number -> "'[%d, %d]'".formatted(number, number * 19))
-                    .collect(joining(", "));
+        }
+    }
 
-            connection.setAutoCommit(false);
-            for (int each = 0; each < statements.size(); each++) {
-                long before = rowsRead(session);
-                session.execute(
-                        "EXECUTE p%d (ARRAY[%s], array_fill('{\"amount\": 1}'::text, '{100}'))".formatted(each, keys));
-                // A write also meets the version that the one before it has left.
-                assertThat(rowsRead(session) - before).as(statements.get(each)).isBetween((long) KEYS, 3L * KEYS);
-            }
-            connection.rollback();
+    private void assertReadLittle(Statement session) throws SQLException {
+        String keys = IntStream.range(0, KEYS)
+                .mapToObj(number -> "'[%d, %d]'".formatted(number % 10, number * 199))
+                .collect(joining(", "));
+        for (int each = 0; each < statements.size(); each++) {
+            Read before = read(session);
+            session.execute(
+                    "EXECUTE p%d (ARRAY[%s], array_fill('{\"amount\": 1}'::text, '{100}'))".formatted(each, keys));
+            Read after = read(session);
+            // A write also meets the version that the one before it has left.
+            assertThat(after.rows() - before.rows()).as(statements.get(each)).isBetween((long) KEYS, 3L * KEYS);
+            assertThat(after.pages() - before.pages()).as(statements.get(each)).isLessThan(20L * KEYS);
         }
     }
 
@@ -88,10 +124,10 @@ class KeyPlansTest {
                 writes.delete(parameters, "true"));
     }
 
-    private static long rowsRead(Statement session) throws SQLException {
-        try (ResultSet row = session.executeQuery(ROWS_READ)) {
+    private static Read read(Statement session) throws SQLException {
+        try (ResultSet row = session.executeQuery(READ)) {
             row.next();
-            return row.getLong(1);
+            return new Read(row.getLong(1), row.getLong(2));
         }
     }
 }
