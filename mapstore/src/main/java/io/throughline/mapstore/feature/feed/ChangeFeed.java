@@ -219,10 +219,9 @@ final class ChangeFeed implements MemberShard.Task {
             provenMillis = Math.max(provenMillis, proven);
             report("");
         } else {
-            report(
-                    "the triggers on " + String.join(", ", unwatched)
-                            + " are missing or do not fire for every write. Run grid-member migrate,"
-                            + " or the statements that doctor prints");
+            report("the triggers on " + String.join(", ", unwatched)
+                    + " are missing or do not fire for every write. Run grid-member migrate,"
+                    + " or the statements that doctor prints");
         }
     }
 
