@@ -190,9 +190,6 @@ public final class KeyParts {
         if (part.isEmpty() || part.startsWith("'") || part.equalsIgnoreCase("null")) {
             throw new IllegalArgumentException("a part is missing, null or badly quoted");
         }
-        if (part.chars().anyMatch(character -> "()[]".indexOf(character) >= 0)) {
-            throw new IllegalArgumentException("a part with a bracket needs quotes");
-        }
         return part;
     }
 

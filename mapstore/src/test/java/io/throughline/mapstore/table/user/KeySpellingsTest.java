@@ -70,7 +70,6 @@ class KeySpellingsTest {
             (01, 'a', 2026-01-31T12:30:00.000Z)        | must be spelt [1, "a", "2026-01-31T12:30:00+00:00"]
             [1, "a", "2026-01-31T12:30:00"]            | with an offset
             [1, "a"]                                   | form [site, sensor, taken]: it has 2 parts
-            (1),(a),(infinity)                         | a part with a bracket needs quotes
             [1, null, "infinity"]                      | a part is missing, null
             [1, "\\u0000", "infinity"]                 | KEY_INVALID
             """)
