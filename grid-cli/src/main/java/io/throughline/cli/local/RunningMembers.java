@@ -39,7 +39,7 @@ public final class RunningMembers {
 
     /**
      * With fewer cores than members the second compiler takes them from the puts of a new grid, for minutes. The first is
-     * cheap, so it gets a method after 60 calls instead of 200 (docs/reference/performance.md).
+     * cheap, so it gets a method after 60 calls instead of 200 (docs/operations/members.md).
      */
     private static final List<String> QUICK_COMPILER =
             List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=0.3");

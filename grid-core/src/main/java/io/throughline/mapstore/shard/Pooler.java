@@ -13,7 +13,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses a connection that does not keep its server session: one through a pooler in transaction or statement mode. Session settings,
- * prepared statements and the migration's lock would land in sessions of other clients. docs/operations/providers.md has the reasons.
+ * prepared statements and the migration's lock would land in sessions of other clients. PgBouncer 1.21 can carry prepared
+ * statements, but every read would still need a transaction with its own settings. Without prepared statements, a connection writes 57 to
+ * 64 % as many rows a second ({@code PoolerCost}, on two cores).
  *
  * <p>A pooler doesn't tell its mode, so it is observed. A direct connection is recognized in one round trip, because only PostgreSQL
  * itself announces the true process id at the login. Behind a pooler, a second connection is opened, and the two take turns asking

@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /**
- * How a member divides its heap. All limits are in bytes, and docs/operations/sizing.md lists them.
+ * How a member divides its heap. All limits are in bytes, and docs/operations/sizing.md lists the main ones.
  *
  * <p>The shares add up to more than is safe, because they are rarely all in use. When they are, the entries make room: the shards have
  * their rows.

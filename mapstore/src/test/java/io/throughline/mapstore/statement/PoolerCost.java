@@ -27,7 +27,9 @@ import org.postgresql.PGConnection;
 
 /**
  * Measures what a batch would cost if it could not rely on its session, as behind a pooler in transaction mode. No pooler takes part,
- * so its own cost is left out. This is not a test: it is run by hand on Linux, see docs/operations/providers.md.
+ * so its own cost is left out. This is not a test: it is run by hand on Linux. Run
+ * {@code ./grid --version && mvn test-compile -pl mapstore -am}, and start this class with {@code mapstore/target/test-classes} and the jars
+ * of {@code target/grid/current/lib} on the class path.
  */
 final class PoolerCost {
 

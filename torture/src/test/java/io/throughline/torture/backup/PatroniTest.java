@@ -21,7 +21,7 @@ class PatroniTest {
     private static final String RUN = "docker/patroni/run-patroni ";
 
     private final List<String> setUp =
-            new Page(Path.of("../docs/operations/operations.md")).blocksOf("Servers of your own");
+            new Page(Path.of("../docs/operations/postgresql.md")).blocksOf("Servers of your own");
 
     PatroniTest() throws IOException {}
 
