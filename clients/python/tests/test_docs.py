@@ -12,11 +12,12 @@ from shards import Shards
 
 README = Path(__file__).parents[1] / "README.md"
 PAGE = Path(__file__).parents[3] / "docs" / "guides" / "clients.md"
+SECURITY_PAGE = Path(__file__).parents[3] / "docs" / "operations" / "security.md"  # test_secure_grid.py runs its programs.
 
 
 def test_the_program_on_the_page_runs(grid: GridUnderTest, shards: Shards, capsys: pytest.CaptureFixture[str]):
     programs = re.findall(r"```python\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
-    assert len(programs) == 2  # test_secure_grid.py runs the second.
+    assert len(programs) == 1
     addresses = re.search(r"cluster_members=\[.*?\]", programs[0]).group()
     exec(programs[0].replace(addresses, f"cluster_members={grid.members!r}"), {})
 

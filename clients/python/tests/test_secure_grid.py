@@ -18,7 +18,7 @@ from hazelcast.core import HazelcastJsonValue
 from pip._vendor import certifi
 from secure_grid import PASSWORD, TARGET, SecureGrid, running
 from test_compact import Customer, CustomerSerializer
-from test_docs import PAGE
+from test_docs import SECURITY_PAGE
 from test_rpo_guard import Replication, archiver
 from throughline import (
     Reading,
@@ -211,13 +211,13 @@ def test_connect_says_what_is_wrong_with_a_login(secure: SecureGrid) -> None:
 
 
 class StockProgram:
-    """The program that docs/guides/clients.md shows for a secure grid."""
+    """The program that docs/operations/security.md shows for a secure grid."""
 
     def __init__(self, secure: SecureGrid, language: str, *command: str):
         self._secure = secure
         self.language = language
         self._command = command
-        section = PAGE.read_text(encoding="utf-8").partition("## A secure grid")[2]
+        section = SECURITY_PAGE.read_text(encoding="utf-8").partition("## Clients")[2]
         self._text = re.findall(f"```{language}\n(.*?)```", section, re.DOTALL)[0].replace("127.0.0.1:5701", secure.grid.members[0])
 
     def output(self, changes: dict[str, str], password: str = PASSWORD) -> str:
