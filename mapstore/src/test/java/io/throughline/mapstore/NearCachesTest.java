@@ -256,7 +256,8 @@ class NearCachesTest {
 
     @Test
     void the_manual_shows_the_settings_that_enabling_makes() throws IOException {
-        String yaml = Files.readString(Path.of("..", "docs", "guides", "near-cache.md"))
+        String yaml = Files.readString(Path.of("..", "docs", "guides", "clients.md"))
+                .split("\n## Near Caches\n")[1]
                 .split("```(yaml)?")[1];
         ClientConfig shown =
                 new YamlClientConfigBuilder(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8))).build();
