@@ -82,7 +82,7 @@ final class DoctorCommand implements Callable<Integer> {
                     + " the current rate.")
     private double puts;
 
-    @Option(names = "--json", description = "Print one JSON document.")
+    @Option(names = "--json", description = "Print JSON, for scripts.")
     private boolean json;
 
     @Spec

@@ -131,7 +131,7 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--database",
             paramLabel = "NAME",
-            description = "The grid's database on every shard. The default is the URL's, or else throughline.")
+            description = "The grid's database on every shard. Default: the URL's, or else throughline.")
     private @Nullable String database;
 
     @Option(names = "--any-map", description = AnyMap.HELP)
@@ -167,8 +167,8 @@ final class InitCommand implements Callable<Integer> {
     @Option(
             names = "--user",
             paramLabel = "ROLE",
-            description = "With --apply: the administrator, who needs CREATEROLE and CREATEDB. Only a superuser can set"
-                    + " up standbys. The default is the URL's user, or else postgres.")
+            description = "With --apply: the administrator, who needs CREATEROLE and CREATEDB. Only a superuser can"
+                    + " set up standbys. Default: the URL's user, or else postgres.")
     private @Nullable String user;
 
     @Option(names = "--password-file", paramLabel = "FILE", description = "A file with the administrator's password.")
@@ -176,8 +176,8 @@ final class InitCommand implements Callable<Integer> {
 
     @Option(
             names = "--subscribers-ready",
-            description = "With --apply: create tables and columns even if a publication takes them in."
-                    + " Its subscribers must have the SQL that is printed without this option.")
+            description = "Create tables and columns even if a publication takes them in, because you have run the"
+                    + " printed SQL on its subscribers.")
     private boolean subscribersReady;
 
     @Override

@@ -64,8 +64,8 @@ final class MigrateCommand implements Callable<Integer> {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "A file with that role's password. Without this option, the role and the password"
-                    + " come from the migration section of throughline.yaml.")
+            description = "A file with that role's password. Default: the role and the password under migration in"
+                    + " throughline.yaml.")
     private @Nullable Path passwordFile;
 
     @Option(names = "--dry-run", description = "Print the SQL that would be run on each shard, and change nothing.")
@@ -73,14 +73,14 @@ final class MigrateCommand implements Callable<Integer> {
 
     @Option(
             names = "--remove-triggers",
-            description = "Only remove the triggers of outside-writes: seen-at-once from all tables."
-                    + " The next migration creates them again for each map that still has this setting.")
+            description = "Only remove the triggers of outside-writes: seen-at-once from all tables. The next schema"
+                    + " migration creates them again for each map that still has this setting.")
     private boolean removeTriggers;
 
     @Option(
             names = "--subscribers-ready",
-            description = "Create tables and columns even if a publication takes them in."
-                    + " Its subscribers must have the SQL that is printed without this option.")
+            description = "Create tables and columns even if a publication takes them in, because you have run the"
+                    + " printed SQL on its subscribers.")
     private boolean subscribersReady;
 
     @Option(

@@ -100,11 +100,10 @@ public final class TortureOptions {
             names = "--clients",
             paramLabel = "NAMES",
             split = ",",
-            description = "The clients to run; repeat a name for several. The kinds are java (the standard"
-                    + " client), resilient, embedded (a member in an application), python, and strategy (the"
-                    + " standard client with a partitioning strategy). Default: two each of java and"
-                    + " resilient, one embedded, one strategy for the routed keys, and one python if it is"
-                    + " installed.")
+            description = "The clients to run; repeat a name for several. The kinds are java (the stock client),"
+                    + " resilient, embedded (a member in an application), python, and strategy (the stock client with"
+                    + " a partitioning strategy). Default: two each of java and resilient, one embedded, one strategy"
+                    + " for the routed keys, and one python if it is installed.")
     private @Nullable List<String> clients;
 
     @Option(

@@ -56,9 +56,9 @@ public final class ConnectOptions {
     @Option(
             names = "--client",
             defaultValue = "plain",
-            description = "The kind of client: ${COMPLETION-CANDIDATES}. 'plain' uses two standard Hazelcast"
-                    + " clients, one for puts and one for gets. 'resilient' uses the resilient map, which"
-                    + " goes to the shards when a member is slow. Default: ${DEFAULT-VALUE}")
+            description = "The kind of client: 'plain' for stock clients, or 'resilient' for the resilient map. Puts"
+                    + " and gets each have a stock client of their own. The resilient map goes to the shards when a"
+                    + " member is slow. Default: ${DEFAULT-VALUE}")
     private LoadingClient client = LoadingClient.PLAIN;
 
     /** @throws CommandFailed if there is no such grid, or its configuration can't be read */

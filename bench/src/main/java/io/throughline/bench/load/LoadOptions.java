@@ -70,8 +70,8 @@ public final class LoadOptions {
     @Option(
             names = "--hot",
             paramLabel = "KEYS:SHARE",
-            description = "Send a share of the puts to a few hot keys: 100:0.5 sends half of them to 100 keys."
-                    + " Each key takes one put at a time, so a put goes to another key if all hot keys are"
+            description = "Send a share of the puts to a few hot keys. For example, 100:0.5 sends half of them to 100"
+                    + " keys. Each key takes one put at a time, so a put goes to another key if all hot keys are"
                     + " busy. Default: no hot keys.")
     private @Nullable String hot;
 
@@ -87,7 +87,7 @@ public final class LoadOptions {
             paramLabel = "MAP",
             defaultValue = "kv",
             description =
-                    "The name of the map, which may have any key-format and value-format. Default: ${DEFAULT-VALUE}")
+                    "The name of the map. It may have any key-format and value-format. Default: ${DEFAULT-VALUE}")
     private String map = "kv";
 
     @Option(
@@ -106,8 +106,8 @@ public final class LoadOptions {
 
     @Option(
             names = "--freeze-member",
-            description = "Freeze one member with SIGSTOP in the middle of the load, for 20 s or a third of"
-                    + " --duration, whichever is shorter. The report then shows the load before, during and"
+            description = "Freeze one member with SIGSTOP in the middle of the load. It stays frozen for 20 s or a"
+                    + " third of --duration, whichever is shorter. The report then shows the load before, during and"
                     + " after. This needs a grid that './grid up' has started.")
     private boolean freezeMember;
 

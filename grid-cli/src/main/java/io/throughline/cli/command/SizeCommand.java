@@ -22,10 +22,10 @@ import picocli.CommandLine.Spec;
         name = "size",
         description = {
             "Calculates how much memory the cache needs for a workload.",
-            "The formula is puts/s x time to live x entry size x copies x headroom. With that much"
-                    + " memory, no entry is evicted before it expires. The entry size includes Hazelcast's overhead"
-                    + " for each copy.",
-            "With --keep-for, it adds one copy of each entry that is kept."
+            "The formula is puts/s x time to live x entry size x copies x headroom. With that much memory, no entry"
+                    + " is evicted before it expires. The entry size includes Hazelcast's overhead, and copies counts"
+                    + " the owner and its backup replicas.",
+            "With --keep-for, it adds the cached entries of maps with keep-for, once each."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -95,14 +95,14 @@ final class SizeCommand implements Callable<Integer> {
             names = "--keep-for",
             paramLabel = "TIME",
             converter = TimeSpan.Converter.class,
-            description = "The maps' keep-for, such as 6h. Each put or load then keeps an entry for that long.")
+            description = "The maps' keep-for, such as 6h. Each put or load then caches an entry for that long.")
     private @Nullable TimeSpan keepFor;
 
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description = "With --keep-for, the number of distinct keys, which limits the entries that are kept."
-                    + " Default: every put and load has a new key.")
+            description = "With --keep-for, the number of distinct keys, which limits the cached entries. Default:"
+                    + " every put and load has a new key.")
     private @Nullable Long keys;
 
     @Option(
@@ -186,20 +186,20 @@ final class SizeCommand implements Callable<Integer> {
                 screen,
                 "entry",
                 new ByteCount(size.entryBytes()).toString(),
-                "key + value + " + CacheSize.ENTRY_OVERHEAD_BYTES + " B, which Hazelcast adds to each copy");
+                "key + value + " + CacheSize.ENTRY_OVERHEAD_BYTES + " B, which Hazelcast adds to each entry");
         row(screen, "copies", Integer.toString(size.copies()), "the owner's and the backups'");
         row(screen, "headroom", "x " + size.headroom(), "2.3 for what has expired but isn't swept yet, and peaks");
         if (kept.entries() > 0) {
             row(
                     screen,
-                    "kept entries",
+                    "keep-for keys",
                     String.format(Locale.ROOT, "%,d", kept.entries()),
                     kept.preloaded() ? "all keys" : "puts/s x keep-for, but no more than --keys");
             row(
                     screen,
-                    "kept",
+                    "keep-for size",
                     new ByteCount(kept.bytes()).toString(),
-                    "one copy of " + new ByteCount(kept.entryBytes()) + " each, without headroom");
+                    new ByteCount(kept.entryBytes()) + " each, without backup replicas or headroom");
         }
         row(screen, "cache.large", total.toString(), "over all members");
         row(
@@ -212,7 +212,7 @@ final class SizeCommand implements Callable<Integer> {
                 "its heap",
                 "@|bold " + (kept.heapOfOneMember() >> 20) + "m|@",
                 "as in -Xmx and './grid up --heap': "
-                        + (kept.entries() > 0 ? "kept entries take at most a third" : "entries take 60 %")
+                        + (kept.entries() > 0 ? "entries with keep-for take at most a third" : "entries take 60 %")
                         + " of it, one member may be lost");
     }
 

@@ -38,7 +38,8 @@ final class ChangeOptions {
             names = "--postgres-password-file",
             paramLabel = "FILE",
             description =
-                    "A file with that role's password, or one for each shard if you repeat the option. Default: PGPASSWORD. The own servers of './grid up' need neither.")
+                    "A file with that role's password, or one for each shard if you repeat the option. Default:"
+                            + " PGPASSWORD. Servers that './grid up' runs need neither.")
     private List<Path> passwordFiles = List.of();
 
     private final UsersSite site;

@@ -26,7 +26,7 @@ final class RightOptions {
             names = "--process",
             paramLabel = "MAP",
             description =
-                    "Write to this map, and run entry processors. The right to run them counts for all maps that the user may write to.")
+                    "Write to this map, and run entry processors on all maps that the user may write to.")
     private List<String> process = List.of();
 
     @Option(names = "--monitor", description = "See the members' health, metrics and console.")

@@ -82,25 +82,25 @@ public final class PutCommand implements Callable<Integer> {
             names = "--value-format",
             paramLabel = "FORMAT",
             description =
-                    "What the value is, in a map with value-format: any: text, json, binary, or any. A file of the format any holds an object"
-                            + " as 'get --out' has written it. This option is required for a file or standard input.")
+                    "The value's type (text, json, binary or any), in a map with value-format: any. A file of the"
+                            + " format any holds an object as 'get --out' has written it. This option is required for"
+                            + " a file or standard input.")
     private @Nullable ValueFormat given;
 
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
             converter = TimeSpan.Converter.class,
-            description = "The entry's time to live, such as 30s, 10m, 12h or 7d. The map needs entry-ttl: row."
-                    + " Default: the entry is permanent. In a map with semantics: plain, the default is the map's"
-                    + " time to live, and 0 means none.")
+            description = "The entry's time to live, such as 30s, 10m or 7d, in a map with entry-ttl: row. In a plain"
+                    + " map, 0 means none. Default: none, or a plain map's own time to live.")
     private @Nullable TimeSpan ttl;
 
     @Option(
             names = "--max-idle",
             paramLabel = "TIME",
             converter = TimeSpan.Converter.class,
-            description = "End the entry when nobody has read it for this long, or never for 0. The map needs"
-                    + " semantics: plain. Default: the map's max-idle time.")
+            description = "In a plain map, let the entry expire when nobody has read it for this long, or never for"
+                    + " 0. Default: the map's max-idle time.")
     private @Nullable TimeSpan maxIdle;
 
     @Spec

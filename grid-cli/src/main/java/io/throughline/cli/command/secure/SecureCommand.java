@@ -33,7 +33,9 @@ import picocli.CommandLine.Spec;
         name = "secure",
         description = {
             "Makes a running grid secure without an outage.",
-            "It makes the certificates and an administrator, takes the members through the modes accept and prefer, and lists the clients that still lack TLS or a login. Move those, and then add --require.",
+            "It makes the certificates and an administrator, takes the members through the modes accept and prefer,"
+                    + " and lists the clients that still lack TLS or a login. Reconfigure those, and then add"
+                    + " --require.",
             "It restarts the members of './grid up' one by one. For other grids, it says what to copy and restart. Run it again to go on."
         },
         mixinStandardHelpOptions = true,

@@ -28,12 +28,14 @@ final class PreparationOptions {
             names = PASSWORD_OPTION,
             paramLabel = "FILE",
             description =
-                    "A file with that role's password. Default: PGPASSWORD, then a prompt for each shard. The own servers of './grid up' need none.")
+                    "A file with that role's password. Default: PGPASSWORD, then a prompt for each shard. Servers"
+                            + " that './grid up' runs need none.")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--subscribers-ready",
-            description = "Create tables even if a publication takes them in. Its subscribers must have them first.")
+            description = "Create tables and columns even if a publication takes them in, because you have run the"
+                    + " printed SQL on its subscribers.")
     private boolean subscribersReady;
 
     boolean subscribersReady() {

@@ -52,7 +52,7 @@ final class ShardsAdd implements Callable<Integer> {
             names = "--postgres",
             paramLabel = "URL",
             description =
-                    "Use existing servers. The URL has the form postgresql://ADMIN@HOST:PORT, with standbys as further hosts.")
+                    "Use existing servers at postgresql://ADMIN@HOST:PORT, with standbys as further hosts.")
     private @Nullable String postgres;
 
     @Option(

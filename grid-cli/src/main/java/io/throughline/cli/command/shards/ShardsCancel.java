@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "cancel",
         description = {
-            "Ends an unfinished move, and deletes the copies that it has made.",
+            "Cancels an unfinished move, and deletes the rows that it has copied.",
             "A move whose partitions have already changed their shard is finished instead."
         },
         footer = {"  ./grid shards cancel", "  ./grid shards cancel --take-over    also stop a command that still runs"

@@ -179,10 +179,10 @@ public @Command(
     @Option(
             names = "--escapes",
             negatable = true,
-            description = "Read CSV as the text format of PostgreSQL's COPY, in which \\n is a line break, \\t is"
-                    + " a tab, \\N is NULL, and quotes have no special meaning. With --no-escapes, a"
-                    + " backslash is an ordinary character. That is also the default, except that a possible"
-                    + " escape in a tab-separated file is refused.")
+            description = "Read CSV as the text format of PostgreSQL's COPY. There, \\n is a line break, \\t is a"
+                    + " tab, \\N is NULL, and quotes have no special meaning. With --no-escapes, a backslash is an"
+                    + " ordinary character. That is also the default, except that a possible escape in a"
+                    + " tab-separated file is refused.")
     private @Nullable Boolean escapes;
 
     @Option(

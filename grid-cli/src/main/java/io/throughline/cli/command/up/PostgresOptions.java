@@ -28,10 +28,9 @@ public final class PostgresOptions {
     @Option(
             names = "--postgres",
             paramLabel = "URL",
-            description = "Use an existing PostgreSQL instead of starting servers. The URL has the form"
-                    + " postgresql://ADMIN@HOST:PORT/DATABASE. The command shows what it will create, and"
-                    + " asks first. List standbys as further hosts, and repeat the option for further"
-                    + " shards. Only the first start needs it.")
+            description = "Use an existing PostgreSQL at postgresql://ADMIN@HOST:PORT/DATABASE instead of starting"
+                    + " servers. The command shows what it will create, and asks first. List standbys as further"
+                    + " hosts, and repeat the option for further shards. Only the first start needs it.")
     private List<String> urls = List.of();
 
     @Option(
@@ -45,9 +44,9 @@ public final class PostgresOptions {
     @Option(
             names = "--durability",
             paramLabel = "MODE",
-            description = "With --postgres: who keeps a second copy of each write. The modes are standbys,"
-                    + " provider (a managed service) and single (nobody). Default: standbys if the URL names"
-                    + " several hosts, and single for a server without replication.")
+            description = "With --postgres, who keeps a second copy of each write: standbys, provider (a managed"
+                    + " service) or single (nobody). Default: standbys if the URL names several hosts, and single for"
+                    + " a server without replication.")
     private @Nullable Durability durability;
 
     @Option(
@@ -69,8 +68,8 @@ public final class PostgresOptions {
 
     @Option(
             names = "--subscribers-ready",
-            description = "In an existing PostgreSQL: create tables and columns even if a publication takes them in."
-                    + " Its subscribers must have the SQL that is printed without this option.")
+            description = "Create tables and columns even if a publication takes them in, because you have run the"
+                    + " printed SQL on its subscribers.")
     private boolean subscribersReady;
 
     boolean given() {
@@ -138,7 +137,7 @@ public final class PostgresOptions {
             return false;
         }
         servers.apply(plan, subscribersReady).forEach(skipped -> screen.sayRaw("Skipped: " + skipped));
-        screen.print("PostgreSQL is prepared. From now on a plain './grid up' starts this grid.");
+        screen.print("PostgreSQL is prepared. From now on, './grid up' alone starts this grid.");
         return true;
     }
 

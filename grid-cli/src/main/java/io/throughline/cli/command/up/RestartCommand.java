@@ -50,7 +50,8 @@ public final class RestartCommand implements Callable<Integer> {
     @Option(
             names = "--subscribers-ready",
             description =
-                    "Create the tables of new maps although a publication takes them in, because you have run the printed SQL on its subscribers.")
+                    "Create tables and columns even if a publication takes them in, because you have run the printed"
+                            + " SQL on its subscribers.")
     private boolean subscribersReady;
 
     @Spec
