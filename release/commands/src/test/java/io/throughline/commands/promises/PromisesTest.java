@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PromisesTest {
 
     @Test
-    void every_promise_names_a_test_and_ci_runs_every_test_that_the_readme_names() throws IOException {
-        assertThat(Readme.problems(Path.of("../..")))
+    void every_promise_names_a_test_and_ci_runs_every_test_that_the_page_names() throws IOException {
+        assertThat(PromisesPage.problems(Path.of("../..")))
                 .as("Keep a short form of each promise's test in CI, and tag only its long form soak")
                 .isEmpty();
     }
@@ -120,7 +120,7 @@ class PromisesTest {
 
         @Test
         void a_test_behind_a_link_must_be_in_a_module_that_is_built() throws IOException {
-            write("operations.md", "`ForgottenTest` shows it.");
+            write(PromisesPage.PATH.replace("promises", "operations"), "`ForgottenTest` shows it.");
             write("forgotten/src/test/java/ForgottenTest.java", "class ForgottenTest " + RUNNING);
 
             assertThat(problemsOf("[these tests](operations.md#puts)"))
@@ -128,19 +128,19 @@ class PromisesTest {
         }
 
         @Test
-        void a_promise_without_a_test_and_a_readme_without_promises_are_reported() throws IOException {
+        void a_promise_without_a_test_and_a_page_without_promises_are_reported() throws IOException {
             assertThat(problemsOf("the client tests, `.ci/soak`"))
                     .singleElement()
                     .asString()
                     .contains("names no test", "Nothing is lost");
 
-            write("README.md", "# Promises");
-            assertThat(Readme.problems(root)).singleElement().asString().contains("no table");
+            write(PromisesPage.PATH, "# Promises");
+            assertThat(PromisesPage.problems(root)).singleElement().asString().contains("no table");
         }
 
         private List<String> problemsOf(String shownBy) throws IOException {
-            write("README.md", "| promise | shown by |\n| --- | --- |\n| Nothing is lost. | " + shownBy + " |\n");
-            return Readme.problems(root);
+            write(PromisesPage.PATH, "| promise | shown by |\n| --- | --- |\n| Nothing is lost. | " + shownBy + " |\n");
+            return PromisesPage.problems(root);
         }
 
         private void configureSurefire(String settings) throws IOException {

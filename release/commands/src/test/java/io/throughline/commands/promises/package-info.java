@@ -1,4 +1,4 @@
-/** Checks that CI runs the tests that the README names. It reads sources and poms, so no other module's tests need to be compiled. */
+/** Checks that CI runs the tests that promises.md names. It reads sources and poms, so no other module's tests need to be compiled. */
 @NullMarked
 package io.throughline.commands.promises;
 
