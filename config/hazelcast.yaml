@@ -9,7 +9,7 @@ hazelcast:
       auto-increment: true
       port-count: 100
       port: 5701
-    # Else a member that ended in haste could not take its port back for a minute.
+    # Without this, a member that was killed could not take its port back for a minute.
     reuse-address: true
     # Loopback only. On several machines: the address that the other members and the clients reach this one by
     # (or grid-member's --address). Unless the grid is secure, whoever reaches a member can do anything.
@@ -40,7 +40,7 @@ hazelcast:
     # Text. In SQL: SELECT value FROM kv.entries WHERE key = '…'
     kv: &written-through
       in-memory-format: BINARY
-      # Two copies beside the owner's. A put returns when both have it.
+      # Each entry has two backup replicas on other members. A put returns when both have it.
       backup-count: 2
       async-backup-count: 0
       # Each read is from the owner, as only there the order of writes is known.
@@ -165,7 +165,7 @@ hazelcast:
     hazelcast.partition.count: 271
     # Listen on the address above and on no other.
     hazelcast.socket.bind.any: false
-    # A member that is silent for this long is dropped; its partitions have two copies elsewhere. By then it has refused reads and
+    # A member that is silent for this long is dropped, and its backup replicas take over. By then it has refused reads and
     # writes, and what it held has expired: 4 s of tolerance, two heartbeats, and the time to live.
     hazelcast.heartbeat.interval.seconds: 1
     hazelcast.max.no.heartbeat.seconds: 11
@@ -175,13 +175,13 @@ hazelcast:
     # Two halves of a split look for each other this often.
     hazelcast.merge.first.run.delay.seconds: 10
     hazelcast.merge.next.run.delay.seconds: 10
-    # No member answers reads of a partition that is on its way: the next owner may have taken a write already.
+    # No member answers reads of a partition that is migrating: the next owner may have taken a write already.
     hazelcast.partition.migration.stale.read.disabled: true
     # A new member, whose code isn't compiled yet, gets its partitions gradually (docs/operations/members.md). Hazelcast's default is 10, and
-    # the second line keeps that for the repair of copies, which would follow the first.
+    # the second line keeps that for the repair of backup replicas, which would follow the first.
     hazelcast.partition.max.parallel.migrations: 2
     hazelcast.partition.max.parallel.replications: 10
-    # A call waits this long for a silent backup that cannot be excused: at least one TTL.
+    # A call that cannot skip a silent backup replica waits this long for it. The time must be at least one TTL.
     hazelcast.operation.backup.timeout.millis: 5000
     # An expired entry stays in memory until it is swept. As Hazelcast comes, a sweep takes 12 of 271 partitions every 5 s
     # and a tenth of each: at 2,500 puts/s practically nothing was swept within 90 s (docs/operations/sizing.md). This sweeps

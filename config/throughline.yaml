@@ -6,19 +6,19 @@
 # grid: throughline               # the grid's name
 # partitions: 271                 # the same as hazelcast.partition.count in hazelcast.yaml; fixed once the grid is made
 # members: 3                      # the size that the cluster is meant to have; a majority of it must be heard to serve
-# strict-lease: false             # true: what a member that was lost had owned is not written for one TTL (docs/internals/writers.md)
+# strict-lease: false             # true: a lost member's keys take no writes for one TTL (docs/internals/writers.md)
 # resharding: false               # './grid shards enable' sets it, so that earlier releases refuse this file
 # durability: standbys            # who keeps a second copy: standbys, provider (a managed service) or single (nobody)
 
 # What becomes of a map that neither this file nor hazelcast.yaml names, such as a misspelt one. refuse: its operations fail, with
-# the names that there are. memory: Hazelcast keeps it in memory and nowhere else, for plain caches beside the grid.
+# the names that there are. memory: Hazelcast keeps it in memory and nowhere else, for data that need not be stored.
 # With store it is written through, whatever the types of its keys and values (docs/guides/objects.md).
 undeclared-maps: refuse
 
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
 # A map can have a value of its own for this key and the next two (docs/guides/whole-maps.md, docs/guides/expiry.md).
 whole-map-calls: stored
-# entry-ttl: memory               # row: the time to live that a put gives an entry ends it for good
+# entry-ttl: memory               # row: when a put's time to live is over, the row expires too
 # semantics: cache                # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
 # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/management-center.md).

@@ -33,7 +33,7 @@ fallback:
   # Of one client: what it asks of a shard in so long a failover waits here.
   queue-limit: 20000
 
-# A misspelt map fails with the names that there are; memory, in place of refuse, is for plain caches beside the grid.
+# A misspelt map fails with the names that there are; memory, in place of refuse, is for data that need not be stored.
 undeclared-maps: refuse
 
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.

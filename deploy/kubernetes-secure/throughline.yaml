@@ -32,7 +32,7 @@ read:
 fallback:
   direct-timeout: 90s             # the same, for resilient clients
 
-undeclared-maps: refuse           # a misspelt map fails with the names that there are; memory: for plain caches beside the grid
+undeclared-maps: refuse           # a misspelt map fails with the names that there are; memory: for data that need not be stored
 whole-map-calls: stored           # size, queries, iterators and clear see all rows
 management-center-writes: false   # true: Management Center's Clear Data deletes all rows of a map
 

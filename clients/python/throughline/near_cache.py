@@ -62,12 +62,12 @@ def check(name: str, settings: NearCacheConfig, overlay: float) -> None:
     ttl = settings.time_to_live
     if not _ends_in_time(ttl):
         faults.append(
-            f"time_to_live is {ttl} and should be above 0 and at most {_TTL_SECONDS}: only that ends a copy whose"
+            f"time_to_live is {ttl} and should be above 0 and at most {_TTL_SECONDS}: only that expires an entry whose"
             " invalidation was lost"
         )
     elif ttl is not None and ttl > overlay:
         faults.append(
-            f"time_to_live is {ttl} and should be at most fallback.overlay, which is {overlay:g} s: an old copy could"
+            f"time_to_live is {ttl} and should be at most fallback.overlay, which is {overlay:g} s: an old entry could"
             " outlast this client's direct write"
         )
     if not settings.invalidate_on_change:

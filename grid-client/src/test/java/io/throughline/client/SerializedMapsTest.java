@@ -531,6 +531,6 @@ class SerializedMapsTest {
         assertThatThrownBy(() -> grid.map("customers", Long.class).put(3L, new Order("tea", 1)))
                 .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "has no column");
         assertThatThrownBy(() -> customers.replace(1L, new Customer(1, "a", 1), new Customer(1, "b", 1)))
-                .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "replace of the plain IMap");
+                .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "replace of Hazelcast's IMap");
     }
 }

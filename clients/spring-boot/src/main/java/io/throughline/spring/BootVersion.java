@@ -19,7 +19,7 @@ final class BootVersion implements ApplicationContextInitializer<ConfigurableApp
         if (version != null && version.matches("([12]|3\\.[01])\\..*")) {
             throw new StartRefusedException("This application has Spring Boot " + version
                     + ", and Throughline's starter needs 3.2 or newer. Upgrade Spring Boot, or replace the starter with one"
-                    + " of the plain libraries in docs/start/install.md.");
+                    + " of the Java libraries in docs/start/install.md.");
         }
     }
 }

@@ -52,7 +52,7 @@ final class RouteFindings {
                         CHECK,
                         what + " is unfinished, and its mover has been silent for "
                                 + move.silence().toSeconds()
-                                + " s. No row is lost, but copies take space. Run the same './grid shards rebalance' or 'drain' again")
+                                + " s. No row is lost, but the copied rows take space. Run the same './grid shards rebalance' or 'drain' again")
                 : new Finding(
                         Finding.Level.FINE,
                         "shards",

@@ -85,7 +85,7 @@ public final class ExistingPostgres {
         if (other.isPresent()) {
             throw new CommandFailed(
                     ExitCode.USAGE,
-                    "The grid in " + directory + " uses " + other.get() + ". Start it with a plain './grid up', or name"
+                    "The grid in " + directory + " uses " + other.get() + ". Start it with './grid up' alone, or name"
                             + " another folder with --dir. To change this grid, edit " + directory.throughlineYaml()
                             + ".");
         }

@@ -150,7 +150,7 @@ public final class MoveIn {
         if (!table.has(Table.Trait.PLAIN)) {
             say.accept(
                     "warning: map " + RowOperation.shown(map)
-                            + " lacks semantics: plain in the grid, so evict, destroy and the map's time to live will not end its entries.");
+                            + " lacks semantics: plain in the grid, so evict, destroy and the map's time to live will not delete its rows.");
         }
         return table;
     }

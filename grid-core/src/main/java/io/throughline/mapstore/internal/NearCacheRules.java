@@ -33,7 +33,7 @@ public final class NearCacheRules {
         List<String> faults = new ArrayList<>();
         if (!endsInTime(settings)) {
             faults.add("time-to-live-seconds is " + settings.getTimeToLiveSeconds() + " and should be 1 to "
-                    + TTL_SECONDS + ": only that ends a copy whose invalidation was lost");
+                    + TTL_SECONDS + ": only that expires an entry whose invalidation was lost");
         }
         if (!settings.isInvalidateOnChange()) {
             faults.add("invalidate-on-change is false and should be true: the writes of others would stay unseen");

@@ -97,7 +97,7 @@ final class UserTableFit {
                 "is a view, which cannot be loaded whole. Remove initial-load");
         refuseIf(
                 relation.isView() && map.isWatched(),
-                "is a view, whose changes no trigger can note. Remove outside-writes");
+                "is a view, whose changes no trigger can record. Remove outside-writes");
     }
 
     private void refuseIf(boolean condition, String fault) {

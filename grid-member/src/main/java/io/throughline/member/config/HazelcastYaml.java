@@ -57,7 +57,7 @@ public final class HazelcastYaml {
     /** Removes the sample maps from what {@code forMembers} returns. On a drop-in grid their time to live would end rows. */
     public static String withoutMaps(String yaml) {
         String example = """
-                  # Copy your application's map settings here. A time to live or max-idle time ends the entry and its row.
+                  # Copy your application's map settings here. When an entry expires by its time to live or max-idle time, its row is deleted.
                   # map:
                   #   sessions:
                   #     max-idle-seconds: 1800

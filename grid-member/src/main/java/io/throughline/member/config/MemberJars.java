@@ -99,7 +99,7 @@ public final class MemberJars {
         try (JarFile jar = new JarFile(file.toFile())) {
             if (jar.stream().anyMatch(entry -> entry.getName().startsWith("BOOT-INF/classes/"))) {
                 throw refusal(file + " is an executable Spring Boot jar, whose classes only Spring Boot can load."
-                        + " Use the plain jar that your build also makes");
+                        + " Use the ordinary jar that your build also makes");
             }
             if (jar.stream().noneMatch(entry -> entry.getName().endsWith(".class"))) {
                 log.warn("{} contains no classes", file);

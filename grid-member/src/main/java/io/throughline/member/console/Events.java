@@ -128,7 +128,7 @@ public final class Events {
                 add(
                         "moved",
                         "partitions",
-                        state.getCompletedMigrations() + " partition replicas moved in " + state.getTotalElapsedTime()
+                        state.getCompletedMigrations() + " partition replicas migrated in " + state.getTotalElapsedTime()
                                 + " ms");
             }
         }

@@ -42,9 +42,9 @@ public enum MapChoice {
         if (!entries.isEmpty()) {
             throw new GridConfigException("--drop-in was not applied, because it would delete rows. " + hazelcastYaml
                     + " has a time-to-live-seconds or max-idle-seconds for " + String.join(", ", entries)
-                    + ". Today those times only remove an entry from memory, and with --drop-in they would end its row."
+                    + ". Today those times only remove an entry from memory, and with --drop-in they would delete its row."
                     + " Remove these entries or their times, and run this command again. Afterwards, add the times that"
-                    + " are meant to end rows.");
+                    + " are meant to delete rows.");
         }
         return template ? DropIn.setInTemplate(yaml) : DropIn.setIn(yaml);
     }

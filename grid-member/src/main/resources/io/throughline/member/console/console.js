@@ -38,7 +38,7 @@ async function update() {
     answer = await ask(`grid.json?since=${history.since}`);
   } catch (failure) {
     const since = latest === null ? "" : ` These figures are ${duration(Date.now() - latest.time)} old.`;
-    state("✕", "bad", `This member is not responding (${failure.message}).${since} Every other member serves the same page.`);
+    state("✕", "bad", `This member is not responding (${failure.message}).${since} Every other member serves the same console.`);
     return;
   }
   latest = answer;
@@ -138,7 +138,7 @@ function renderSecurity(grid) {
 const PHASES = {
   checking: "Checking",
   copying: "Copying",
-  comparing: "Comparing the copies",
+  comparing: "Comparing the copied rows",
   switching: "Switching",
   cleaning: "Deleting the old rows",
 };

@@ -112,7 +112,7 @@ class MemberJarsTest {
     void an_executable_spring_boot_jar_is_refused() throws IOException {
         jar("shop.jar", "BOOT-INF/classes/Shop.class");
 
-        assertRefused("Use the plain jar");
+        assertRefused("Use the ordinary jar");
     }
 
     @Test

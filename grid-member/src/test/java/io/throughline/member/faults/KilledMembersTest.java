@@ -146,7 +146,7 @@ class KilledMembersTest {
 
     private long dropsOf(int number) throws IOException {
         return Files.readAllLines(grid.member(number).log()).stream()
-                .filter(line -> line.contains("drops its backup copies"))
+                .filter(line -> line.contains("drops its backup replicas"))
                 .count();
     }
 

@@ -145,7 +145,7 @@ class StalledBackupTest {
 
         assertServedByTheOthers(rows);
         // The logged reason is the excuse, or on a busy machine that a shard was too slow to say so.
-        assertThat(frozen.log()).content().contains("drops its backup copies");
+        assertThat(frozen.log()).content().contains("drops its backup replicas");
     }
 
     @Test

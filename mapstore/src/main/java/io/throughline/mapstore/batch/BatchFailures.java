@@ -27,7 +27,7 @@ final class BatchFailures {
 
     /** Why a batch that reached the shard did nothing, and is sent again. */
     static SQLException epochRaised() {
-        return new SQLException("this member's epoch was raised, as partitions moved or an answer was lost", "25T02");
+        return new SQLException("this member's pending writes were cancelled, because partitions migrated or an answer was lost", "25T02");
     }
 
     /**
@@ -72,7 +72,7 @@ final class BatchFailures {
         return pending.failure(
                 ErrorCode.OVERLOADED,
                 "PostgreSQL is slow for this row, and its " + pending.timeout().toMillis()
-                        + " ms ran out on the lane that takes such rows one at a time" + pending.lastFailureWords(),
+                        + " ms ran out in the queue that takes such rows one at a time" + pending.lastFailureWords(),
                 "Send fewer of these rows at a time, or speed up the trigger, cascade or view.",
                 pending.lastFailure());
     }
@@ -92,7 +92,7 @@ final class BatchFailures {
         return whateverRanBefore(
                 pending,
                 ErrorCode.PARTITION_MOVED,
-                "its partition has moved to another member",
+                "its partition has migrated to another member",
                 "Hazelcast sends it there by itself.");
     }
 

@@ -197,7 +197,7 @@ public final class Lane<T extends Pending> implements AutoCloseable {
             try {
                 open = turn();
             } catch (RuntimeException | Error fault) {
-                log.error("what this lane was at has no outcome", fault);
+                log.error("a batch has no outcome because of an unexpected failure", fault);
                 held = false;
                 LockSupport.parkNanos(this, NOTHING_TO_DO_NANOS);
             }

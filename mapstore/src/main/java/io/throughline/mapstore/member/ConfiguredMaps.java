@@ -157,7 +157,7 @@ final class ConfiguredMaps {
                 MapAdditions.areMadeAtLookup(grid) && (added || entry.getName().equals(GivenSettings.DEFAULT));
         if (ignored && GivenSettings.hasLifetime(entry)) {
             log.warn(
-                    "Map {} has {} from {}, which will not end its rows. To let it end them, set semantics: plain in throughline.yaml",
+                    "Map {} has {} from {}, but its rows will not expire. To let them expire, set semantics: plain in throughline.yaml",
                     map.name(),
                     GivenSettings.lifetime(entry),
                     added ? "addMapConfig" : "the entry default");

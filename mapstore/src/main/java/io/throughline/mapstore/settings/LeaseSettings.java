@@ -186,7 +186,7 @@ final class LeaseSettings {
             unsafe.add(path + "recently-active-split-brain-protection.heartbeat-tolerance-millis (" + toleranceMillis
                     + ") + " + prefix + "time-to-live-seconds (" + ttlSeconds + ") must be less than "
                     + ClusterProperty.MAX_NO_HEARTBEAT_SECONDS.getName() + " (" + silentSeconds
-                    + "): a lost owner's copies must have expired before another owner accepts a write");
+                    + "): a lost owner's cached entries must have expired before another owner accepts a write");
         }
     }
 }

@@ -70,7 +70,7 @@ final class MapConflicts {
         }
         return Optional.of("map." + entry.getName() + " seems written for semantics: cache, but "
                 + map.declaration().setting() + " has semantics: plain, where " + GivenSettings.lifetime(entry)
-                + " deletes the rows. Remove that time, or give the map semantics: cache. If the rows should end so soon, "
+                + " deletes the rows. Remove that time, or give the map semantics: cache. If the rows should expire so soon, "
                 + (shipped
                         ? "remove map-store from the entry"
                         : "confirm it with max-idle-seconds: " + MapSettings.TTL_SECONDS));

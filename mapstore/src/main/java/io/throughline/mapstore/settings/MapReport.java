@@ -93,7 +93,7 @@ public final class MapReport {
         note.accept(
                 plain && GivenSettings.hasLifetime(entry),
                 "Rows are deleted by " + GivenSettings.lifetime(entry) + ".");
-        note.accept(!plain, "evict, destroy and the map's lifetime end only the copy in memory.");
+        note.accept(!plain, "evict, destroy and the map's lifetime remove only the cached entry.");
         note.accept(
                 !entry.getIndexConfigs().isEmpty() && declaration.isScanned(),
                 "Queries scan the table, and do not use the indexes.");
@@ -102,14 +102,14 @@ public final class MapReport {
                 "The indexes hold only the entries that are in memory.");
         note.accept(GivenSettings.isBounded(entry), "The eviction policy bounds memory, and not the table.");
         note.accept(GivenSettings.hasOwnStore(entry), "The map's own store is not used.");
-        note.accept(entry.isPerEntryStatsEnabled(), "An entry's statistics and version describe its copy in memory.");
+        note.accept(entry.isPerEntryStatsEnabled(), "Statistics and versions describe only the entry in memory.");
         note.accept(
                 entry.getInMemoryFormat() == InMemoryFormat.OBJECT,
                 "The heap limits do not count objects, and a processor must call setValue.");
         note.accept(
                 declaration.isSerialized() && entry.getCacheDeserializedValues() == CacheDeserializedValues.ALWAYS,
                 "Deserialized values are not cached.");
-        note.accept(entry.isReadBackupData(), "A backup may answer with an old value, and has only recent writes.");
+        note.accept(entry.isReadBackupData(), "A backup replica may answer with an old value, and has only recent writes.");
         note.accept(
                 !merge.endsWith(PutIfAbsentMergePolicy.class.getSimpleName())
                         && !merge.endsWith(DiscardMergePolicy.class.getSimpleName()),
@@ -119,7 +119,7 @@ public final class MapReport {
                 "The grid's majority replaces the split-brain protection " + protection + ".");
         note.accept(
                 entry.getEventJournalConfig().isEnabled(),
-                "The event journal is not stored, and also records copies that enter and leave memory.");
+                "The event journal is not stored, and also records entries that enter and leave memory.");
         note.accept(entry.getWanReplicationRef() != null, "WAN replication sees memory, and not the table.");
         note.accept(
                 !declaration.hasSerializedKeys() && MapSettings.hasStrategy(entry),

@@ -106,7 +106,7 @@ final class MapSettings {
                     .forEach(fault -> unsafe.add(prefix + "near-cache." + fault));
         }
         if (map.isReadBackupData()) {
-            question("read-backup-data", true, "false", "a member may serve its backup of an entry that has moved on");
+            question("read-backup-data", true, "false", "a member may serve an old value from its backup replica");
         }
     }
 
@@ -116,7 +116,7 @@ final class MapSettings {
                     "max-idle-seconds",
                     map.getMaxIdleSeconds(),
                     "0",
-                    "with entry-ttl: row only a time to live ends an entry, so idle entries would stay (docs/guides/expiry.md)");
+                    "with entry-ttl: row an entry expires only by its time to live, so idle entries would stay (docs/guides/expiry.md)");
         }
         if (stored.keepsEntries() && map.getMaxIdleSeconds() > 0) {
             refuse("max-idle-seconds", map.getMaxIdleSeconds(), "0", "keep-for would have no effect");

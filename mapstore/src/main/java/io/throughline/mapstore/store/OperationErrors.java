@@ -20,7 +20,7 @@ record OperationErrors(MapWiring map, Refusals refusals) implements StoreErrors 
         return refusals.answer(rowOperation(call, map.table().keyType().print(key))
                 .unknown(
                         ErrorCode.PARTITION_MOVED,
-                        "the partition moved during the store, and repeating this call could apply it twice",
+                        "the partition migrated during the store, and repeating this call could apply it twice",
                         "Read the key to see what became of it.",
                         null));
     }

@@ -152,7 +152,7 @@ final class WriterSession {
         WriterSql.raise(connection, self);
         ownRow.reread(connection);
         duties.raisedOwn(lost);
-        log.info("raised the epoch on {} after a lost answer", shard);
+        log.info("cancelled this member's pending writes on {} after a lost answer", shard);
     }
 
     /** Only hygiene: the raise waits for them anyway, and a statement that is on its way has no backend yet. */

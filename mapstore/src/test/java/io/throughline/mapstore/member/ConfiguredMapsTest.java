@@ -513,7 +513,7 @@ class ConfiguredMapsTest {
                     .filteredOn(line -> line.contains(map))
                     .singleElement()
                     .asString()
-                    .contains("will not end its rows", "semantics: plain");
+                    .contains("its rows will not expire", "semantics: plain");
         }
     }
 

@@ -95,7 +95,7 @@ public final class DirectMap {
                     .refused(
                             ErrorCode.VALUE_TYPE,
                             "PostgreSQL cannot compare a row with a Compact record",
-                            "Use replace of the plain IMap, or value-format: json.",
+                            "Use replace of Hazelcast's IMap, or value-format: json.",
                             null);
         }
         return write(Kind.REPLACE, key, given(value), given(expected));

@@ -69,7 +69,7 @@ public record ExpiryDecoder(Handling handling, @Nullable ZoneId zone, InstantSou
         Instant ttlEnd = ExpiryText.parse(times.ttlEnd(), zone).orElse(null);
         if (ttlEnd != null && maxIdle <= 0) {
             throw new IllegalArgumentException(
-                    "the end of a time to live needs a max-idle time beside it. Give it as the expiry time instead");
+                    "a separate expiry time for the time to live needs a max-idle time. Give it as the entry's expiry time instead");
         }
         return new EntryEnd(ExpiryText.parse(times.expiresAt(), zone).orElse(null), maxIdle, ttlEnd);
     }

@@ -81,7 +81,7 @@ final class ImportCheckpoint implements AutoCloseable {
         say.accept("going on from line " + position.line() + " (" + checkpoint.file() + "; --restart begins anew)");
         if (!json.has("before") && position.offset() > HEAD_BYTES) {
             say.accept(
-                    "that checkpoint is of an earlier version, which didn't note whether lines before it change: if you"
+                    "that checkpoint is of an earlier version, which did not record whether lines before it change: if you"
                             + " have corrected any of them, begin anew with --restart");
         }
         return Optional.of(position);

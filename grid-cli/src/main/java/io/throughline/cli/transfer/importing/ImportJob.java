@@ -179,7 +179,7 @@ public final class ImportJob {
                 save(importer, checkpoint);
             } catch (CommandFailed e) {
                 canGoOn = false; // as for a file on a read-only disk, which can still be imported in one go
-                say.accept("if this import ends early it can't be gone on with: " + e.text());
+                say.accept("if this import stops early, it cannot be resumed: " + e.text());
             }
             lastCheckpoint = System.nanoTime();
         }
@@ -218,7 +218,7 @@ public final class ImportJob {
             long line = save(importer, checkpoint).line();
             return " The same command goes on from line " + line + ".";
         } catch (IOException | CommandFailed e) {
-            return " Where to go on can't be noted, so the same command may write some of them again: "
+            return " The checkpoint cannot be saved, so the same command may write some of them again: "
                     + e.getMessage();
         }
     }

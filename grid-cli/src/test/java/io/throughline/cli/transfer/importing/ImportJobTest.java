@@ -293,7 +293,7 @@ class ImportJobTest {
 
         assertThat(run("w.csv", "key,value\na,1\nb,2\nc,3\n", false).written()).isEqualTo(3);
 
-        assertThat(said).singleElement().asString().startsWith("if this import ends early it can't be gone on with: ");
+        assertThat(said).singleElement().asString().startsWith("if this import stops early, it cannot be resumed: ");
     }
 
     @Test

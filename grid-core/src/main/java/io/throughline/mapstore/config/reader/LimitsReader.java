@@ -128,7 +128,7 @@ final class LimitsReader {
             section.problem(
                     Keys.POOL_SIZE,
                     connections.poolSize() + " is below " + needed + ": each of the " + read.lanes()
-                            + " read lanes (read.lanes), the write lane, the writer's keeper and health keep one connection");
+                            + " readers (read.lanes) needs one connection, and so do writes, fencing and health checks");
         }
     }
 

@@ -211,7 +211,7 @@ final class MapsReader {
             // A commit with synchronous_commit = off is visible, and so is evicted, before any standby has it.
             section.problem(
                     Keys.KEEP_FOR,
-                    "needs read-from: primary for this map, because an old row from a standby would be kept");
+                    "needs read-from: primary for this map, because an old row from a standby would stay in memory");
         }
         if (map.refreshAhead() > 0) {
             section.problem(Keys.KEEP_FOR, "makes refresh-ahead needless; remove one of them");

@@ -88,7 +88,7 @@ public final class NearCopies {
         if (faults.isEmpty() && settings.getTimeToLiveSeconds() > overlay.toSeconds()) {
             faults.add("time-to-live-seconds is " + settings.getTimeToLiveSeconds()
                     + " and should be at most fallback.overlay, which is " + overlay.toSeconds()
-                    + " s: an old copy could outlast this client's direct write");
+                    + " s: an old entry could outlast this client's direct write");
         }
         if (!faults.isEmpty()) {
             throw new GridConfigException(

@@ -353,8 +353,8 @@ class GridConfigReaderTest {
         settings.refuses(
                 SHORTEST
                         + "connections: {pool-size: 4, socket-timeout: 20s}\nwrite: {timeout: 15s}\nread: {timeout: 21s, queue-limit: 10}\n",
-                "line 9, connections.pool-size: 4 is below 5: each of the 2 read lanes (read.lanes), the write lane, the"
-                        + " writer's keeper and health keep one connection",
+                "line 9, connections.pool-size: 4 is below 5: each of the 2 readers (read.lanes) needs one connection,"
+                        + " and so do writes, fencing and health checks",
                 "line 10, write.timeout: 15s isn't longer than connections.socket-timeout (20s): after a silent"
                         + " connection was given up there would be no time to send again",
                 "line 11, read.batch-limit: 256 is above queue-limit (10): such a batch can never fill");

@@ -128,7 +128,7 @@ final class RunRow {
                         .operation(Verb.PUT)
                         .unknown(
                                 ErrorCode.ATTEMPT_OVERTAKEN,
-                                "an earlier copy of it is being written",
+                                "a duplicate of it is already being written",
                                 "The resilient client asks the shard then.",
                                 null));
             }

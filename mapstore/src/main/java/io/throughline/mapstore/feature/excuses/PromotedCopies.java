@@ -67,7 +67,7 @@ final class PromotedCopies {
                             Optional.of("A shard has not answered in time"), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                     .join()
                     .ifPresent(reason -> log.info(
-                            "This member has been promoted, and drops its backup copies of those partitions, which may be old. {}",
+                            "This member has been promoted, and drops its backup replicas of those partitions, which may be old. {}",
                             reason));
         }
         return trust.isGranted();

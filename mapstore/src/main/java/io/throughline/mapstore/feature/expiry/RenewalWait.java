@@ -91,7 +91,7 @@ final class RenewalWait {
                             String.valueOf(StoreArguments.of(operation.getMapContainer())
                                     .key(key)),
                             ErrorCode.SHARD_UNAVAILABLE,
-                            "the entry was read within its max-idle time, but the shard has not taken its new end",
+                            "the entry was read within its max-idle time, but the shard has not stored its new expiry time",
                             "Try again when the shard takes writes, and no SQL session locks the row or its table.");
         }
     }

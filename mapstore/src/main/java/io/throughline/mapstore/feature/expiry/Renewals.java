@@ -75,7 +75,7 @@ final class Renewals implements MemberShard.Task {
             batch.bytes += ROW_OVERHEAD_BYTES + row.key().estimatedBytes();
             if (batch.bytes >= MOST_BYTES) {
                 log.warn(
-                        "Too many reads of {} wait to be noted on {}. Further entries with a max-idle time can end early",
+                        "Too many reads of {} wait to be recorded on {}. Further entries with a max-idle time can expire early",
                         row.table().name(),
                         pool.shard());
             }
@@ -151,7 +151,7 @@ final class Renewals implements MemberShard.Task {
             }
             if (!failing && !closed) {
                 log.warn(
-                        "Reads of entries with a max-idle time could not be noted on {}. The member tries again: {}",
+                        "Reads of entries with a max-idle time could not be recorded on {}. The member tries again: {}",
                         pool.shard(),
                         failure.getMessage());
             }

@@ -106,12 +106,12 @@ public final class RowExpiry implements Feature {
         private void warnOnce() {
             if (!warned.get() && !warned.getAndSet(true)) {
                 log.warn(
-                        "A call gave an entry of map {} a time to live or a max-idle time. That ends only the copy in memory, so the entry"
+                        "A call gave an entry of map {} a time to live or a max-idle time. Only the cached entry expires, so the entry"
                                 + " will come back from its row.{} This is logged once for each map",
                         map.name(),
                         map.hasUserTable()
                                 ? ""
-                                : " To let it end the entry, set semantics: plain or entry-ttl: row in throughline.yaml.");
+                                : " To let the row expire too, set semantics: plain or entry-ttl: row in throughline.yaml.");
             }
         }
     }

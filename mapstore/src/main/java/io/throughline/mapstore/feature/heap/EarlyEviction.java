@@ -237,7 +237,7 @@ final class EarlyEviction {
                         .setAsync()
                         .invoke();
             } catch (RuntimeException notSent) {
-                log.warn("a backup keeps evicted entries of {} until they expire", store.getName(), notSent);
+                log.warn("a backup replica keeps evicted entries of {} until they expire", store.getName(), notSent);
             }
         }
     }

@@ -213,7 +213,7 @@ final class ShardLoad implements Runnable {
                 backoff.pause();
             }
         }
-        throw new CancellationException("this member ends");
+        throw new CancellationException("this member is stopping");
     }
 
     String shard() {

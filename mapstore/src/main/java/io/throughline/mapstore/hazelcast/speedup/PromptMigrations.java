@@ -42,7 +42,7 @@ public final class PromptMigrations implements MigrationListener {
         } catch (ReflectiveOperationException e) {
             if (!warned && node.isRunning()) {
                 warned = true;
-                log.warn("members hear of migrations ten at a time, so partitions that move stand still for longer", e);
+                log.warn("members hear of migrations ten at a time, so migrating partitions stand still for longer", e);
             }
         }
     }

@@ -341,7 +341,7 @@ class PlainMapTest {
             soon().until(() -> column(map, "key", "(expires_at < now())::text").equals("true"));
 
             assertThatThrownBy(() -> map.delete("key"))
-                    .hasMessageContainingAll("[REFUSED SHARD_UNAVAILABLE]", "new end");
+                    .hasMessageContainingAll("[REFUSED SHARD_UNAVAILABLE]", "new expiry time");
             assertThat(map.get(neighbour)).isNull();
             dropCopy(map, "key");
 
