@@ -155,7 +155,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, shard: shard-1}
             exp_annotations:
-              summary: "changes by SQL on shard-1 are not seen at once, and no entries are kept; /health/ready says why"
+              summary: "changes by SQL on shard-1 are not seen at once, and keep-for has no effect; /health/ready says why"
       - alertname: KeptEntryDiffered
         eval_time: 2m
         exp_alerts:

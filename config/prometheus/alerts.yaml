@@ -97,7 +97,7 @@ groups:
         for: 30s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} stores wait for {{ $labels.shard }}"
+          summary: "{{ $value }} writes wait for {{ $labels.shard }}"
       - alert: CommitsSlow
         expr: histogram_quantile(0.99, sum by (le, shard) (rate(throughline_commit_seconds_bucket[1m]))) > 1
         for: 5m
@@ -109,7 +109,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "changes by SQL on {{ $labels.shard }} are not seen at once, and no entries are kept; /health/ready says why"
+          summary: "changes by SQL on {{ $labels.shard }} are not seen at once, and keep-for has no effect; /health/ready says why"
       - alert: KeptEntryDiffered
         expr: sum by (shard) (increase(throughline_feed_mismatches_total[15m])) > 0
         labels: {severity: critical}

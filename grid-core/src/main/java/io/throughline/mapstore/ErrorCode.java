@@ -2,71 +2,99 @@ package io.throughline.mapstore;
 
 /**
  * The stable code of an error, second word of its message: {@code [REFUSED VALUE_TOO_LARGE] …}. Codes are added, never
- * renamed, so that an alert or a client in another language may match on them.
+ * renamed, so that an alert or a client in another language may match on them. The table in docs/reference/errors.md is
+ * generated from the comments of the codes.
  */
 public enum ErrorCode {
-    /** The key is no {@code String}. */
+    /** The key's type does not match the map's {@code key-format}, or members cannot deserialize it. */
     KEY_TYPE,
-    /** The key is empty, longer than 512 bytes of UTF-8, or holds a NUL or a lone surrogate. */
+    /**
+     * The key is empty, too long or out of range, or contains a NUL or a lone surrogate. Or it has a partitioning strategy, which
+     * needs {@code key-format: any}.
+     */
     KEY_INVALID,
-    /** The value's type is not the one that the map's {@code value-format} calls for. */
+    /**
+     * The value's type does not match the map's {@code value-format}, or members cannot deserialize it. In your own table, a field or
+     * a comparison may also not fit its column.
+     */
     VALUE_TYPE,
-    /** The value has more bytes than {@code max-value-bytes}. */
+    /** The value is larger than {@code max-value-bytes}. */
     VALUE_TOO_LARGE,
-    /** The text holds a NUL or a lone surrogate, which PostgreSQL can't keep. */
+    /** The text contains a NUL or a lone surrogate, which PostgreSQL cannot store. JSON may contain an escaped NUL. */
     VALUE_TEXT_INVALID,
-    /** The value is not well-formed JSON, or nested too deeply. */
+    /** The value is not one well-formed JSON document, or is nested too deeply. */
     VALUE_JSON_INVALID,
-    /** The map is not in throughline.yaml, so that nothing of it would be stored. */
+    /** The map is not in throughline.yaml, or a pattern cannot store its name. */
     MAP_UNDECLARED,
-    /** More operations wait for this shard than {@code queue-limit} allows. */
+    /**
+     * The shard's queue has reached {@code queue-limit}, a slow row has waited too long, or the member's heap is short. Slow down and
+     * retry, or ask for less in one call.
+     */
     OVERLOADED,
-    /** The shard could not be reached, or found unable to write, for the whole timeout; nothing was sent to it. */
+    /** The shard had no writable primary, no quorum or no connection for the whole timeout. Retry when it is back. */
     SHARD_UNAVAILABLE,
-    /** PostgreSQL refused this very row or table: a constraint, a missing right, a missing table. */
+    /**
+     * PostgreSQL rejected the statement, for example because of a constraint, a missing right or a full disk. The call fails until you
+     * correct that.
+     */
     DATABASE_REFUSED,
-    /** Another session has locked the row, or its table, and did not let it go in time. */
+    /** An SQL session holds a lock that the write needs. The message names that session. */
     ROW_LOCKED,
-    /** The write would not be as durable as {@code durability} promises: no standby would have it, or it would not be flushed. */
+    /**
+     * The write is not as durable as {@code durability} promises. If its outcome is unknown, only the primary is known to have it.
+     * Correct the cause, and repeat the write.
+     */
     NOT_REPLICATED,
-    /** This member has been fenced, or may not join: others write in its place. */
+    /** The other members have replaced this member. Retry. */
     FENCED,
-    /** The key's partition has moved to another member, to which Hazelcast sends the operation by itself. */
+    /** The key's partition has a new owner. Hazelcast resends a refused call by itself. After an unknown outcome, read the key. */
     PARTITION_MOVED,
-    /** The write was sent, and its answer did not come within {@code write.timeout}; of an attempt, it was lost. */
+    /** The write was sent, and was not answered within {@code write.timeout} or {@code fallback.direct-timeout}. Its outcome is unknown. */
     WRITE_TIMEOUT,
-    /** What came is no envelope that this member can open. */
+    /** A member cannot decode a resilient client's write, or the map is in memory only. Upgrade the member, or store the map. */
     ENVELOPE_INVALID,
-    /** The row has taken a later deadline than this attempt's. */
+    /** A resilient client's write reached its row too late through a member. The client handles this by writing to the shard. */
     ATTEMPT_OVERTAKEN,
-    /** The operation took effect when it was sent before, and another may have written since. */
+    /** An earlier try of a resilient client's write got no answer, and others may have written the key since. Read the key. */
     ATTEMPT_REPEATED,
-    /** The deadline is further ahead of the shard's clock than {@code attempts.max-clock-skew}. */
+    /** A resilient client's deadline is more than {@code attempts.max-clock-skew} ahead of the shard's clock. Correct the clocks. */
     CLOCK_SKEW,
-    /** The resilient client has been closed. */
+    /** The resilient client was closed or, in Python, was opened before the process forked. */
     CLIENT_CLOSED,
-    /** A trigger or a rule of the map's table has skipped or changed the write. */
+    /** A trigger or a rule on the map's table skipped or changed the write. Read the key, and drop the trigger or rule. */
     WRITE_ALTERED,
-    /** The value in the key's row does not match its checksum, so something other than Throughline has changed it. */
+    /**
+     * A value of the format {@code any} does not match the checksum in its row. Every call that needs the value fails until you
+     * restore the row, or replace it with {@code set} or {@code delete}.
+     */
     ROW_DAMAGED,
-    /** The value is a Compact object whose schema no shard has. */
+    /** The key or value is a Compact object whose schema is on no shard. Restore the schema. */
     SCHEMA_MISSING,
-    /** The call concerns the whole map, and the map has {@code whole-map-calls: refuse}. Or Jet or Hazelcast's SQL would scan its memory. */
+    /**
+     * The call concerns a whole map that has {@code whole-map-calls: refuse}. Or Jet or Hazelcast's SQL would scan only the map's
+     * memory.
+     */
     WHOLE_MAP_REFUSED,
-    /** The answer to a call on a whole map does not fit into a member's heap. */
+    /** The answer to a call on a whole map is too large for a member's heap. Use a narrower predicate, paging or an iterator. */
     ANSWER_TOO_LARGE,
-    /** A call that writes several keys has stopped after it may have changed some entries. */
+    /** A call on several keys stopped after it may have changed some of them. Repeat it if that is harmless. */
     CALL_INCOMPLETE,
-    /** The map can't keep this time to live or max-idle time, because of its {@code entry-ttl}. */
+    /**
+     * A resilient map was given a time to live without {@code entry-ttl: row}, or a cache map with that setting was given a max-idle
+     * time.
+     */
     EXPIRY_UNSUPPORTED,
-    /** The map has an interceptor, which only members can run, and no member has served the resilient client's call. */
+    /** No member served a resilient client's call, and the client cannot use the shard because the map has an interceptor. */
     MAP_INTERCEPTED,
-    /** Another program has changed a row that the write depends on, and the call could not decide again. */
+    /** Another program changed a row that the write depends on. If the call was refused, repeat it or its transaction. */
     ROW_CHANGED,
-    /** The map's table is missing or does not fit, or a role lacks rights on it. The grid's other maps are not affected. */
+    /** The map's table is missing or does not fit, or a role lacks rights on it. The map comes back by itself when you correct that. */
     MAP_OUT_OF_SERVICE,
-    /** An evict on a plain map may come from a resilient client of release 0.2.0 or earlier, which does not mean to delete the row. */
+    /**
+     * An {@code evict} on a plain map may come from a resilient client of release 0.2.0 or earlier, which does not mean to delete the
+     * row. Upgrade that client, and use {@code delete} until then.
+     */
     EARLIER_CLIENT,
-    /** The user could not log in, or lacks a right for this call. */
+    /** The login failed, the user lacks a right, or Management Center may not write. The member's log has the cause of a failed login. */
     ACCESS_DENIED
 }

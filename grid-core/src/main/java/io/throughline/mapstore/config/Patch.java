@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /**
  * The list of all changes that Throughline makes to Hazelcast. The package {@code hazelcast} installs them. The start log, health,
- * {@code doctor}, the keys under {@code speed-ups} and the tables of docs/guides/stock-member.md all come from this list.
+ * {@code doctor}, the keys under {@code speed-ups} and the tables of docs/reference/patches.md all come from this list.
  *
  * <p>Members tell these names to {@code doctor}, and users write those of speed-ups into throughline.yaml, so a name must not change.
  */
@@ -39,13 +39,13 @@ public enum Patch {
     MIGRATION_BACKUPS(
             Kind.CORRECTION,
             LackedBy.BOTH,
-            "Keeps the backups of writes that cross a partition's migration.",
-            "Such a backup is dropped. Its put waits 5 s, and then returns with fewer copies in memory. The row "
+            "Lets a write reach its backup replicas while its partition migrates.",
+            "During a migration, a put can wait 5 s, and then return with fewer backup replicas. The row "
                     + "is not affected."),
     STORE_POOL_SIZE(
             Kind.CORRECTION,
             LackedBy.NONE,
-            "Gives the store pool a thread for each partition.",
+            "Gives the map store's thread pool a thread for each partition.",
             "A failing shard can occupy all threads, and so block the other shards."),
     DUPLICATE_RETRIES(
             Kind.CORRECTION,
@@ -66,7 +66,7 @@ public enum Patch {
     AT_MOST_ONCE(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Does not repeat a write that depends on the old value, if its partition moved after the store.",
+            "Does not repeat a write that depends on the old value, if its partition migrated after the store.",
             "A processor can be applied twice, and a put can return its own value as the previous one."),
     WAITING_MIGRATIONS(
             Kind.CORRECTION,
@@ -113,8 +113,8 @@ public enum Patch {
     BACKUP_VALUES(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Sends backups the owner's values instead of having them repeat the operation.",
-            "Backups load rows and run entry processors, and can keep a deleted value."),
+            "Sends backup replicas the owner's values instead of having them repeat the operation.",
+            "Backup replicas load rows and run entry processors, and can keep a deleted value."),
     TIME_TO_LIVE(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
@@ -151,12 +151,12 @@ public enum Patch {
     STACKED_STORES(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,
-            "Runs the stores of a batch on the write lane's own thread.",
-            "Each store waits on a thread of its own."),
+            "Runs the writes of a batch on the thread that commits it.",
+            "Each write waits on a thread of its own."),
     STACKED_PUT_ALL(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,
-            "Runs a putAll on the write lane's own thread also where it has several entries in a partition."
+            "Runs a putAll on the thread that commits it, even if it has several entries in a partition."
                     + " It needs stacked-stores and shared-commits.",
             "Each such partition waits on a thread of its own, and the call takes more commits."),
     EARLY_LOADS(
@@ -202,7 +202,7 @@ public enum Patch {
     STORE_POOL(
             Kind.SPEED_UP,
             LackedBy.NONE,
-            "Gives the store pool threads of its own.",
+            "Gives the map store's pool threads of its own.",
             "The pool borrows Hazelcast's cached threads, which takes more thread switches."),
     COALESCED_WRITES(
             Kind.SPEED_UP,
@@ -212,13 +212,13 @@ public enum Patch {
     INLINE_BACKUP_ACKS(
             Kind.SPEED_UP,
             LackedBy.BOTH,
-            "Counts a backup's acknowledgement on the thread that reads it. It needs coalesced-writes.",
+            "Counts a backup replica's acknowledgement on the thread that reads it. It needs coalesced-writes.",
             "Each acknowledgement wakes a response thread."),
     PROMPT_MIGRATIONS(
             Kind.SPEED_UP,
             LackedBy.BOTH,
             "Announces each finished migration at once.",
-            "Migrations are announced in groups of ten, so moving partitions stand still for longer."),
+            "Migrations are announced in groups of ten, so migrating partitions stand still for longer."),
     HEAP_LIMITS(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,
@@ -227,8 +227,8 @@ public enum Patch {
     EXCUSED_BACKUPS(
             Kind.FEATURE,
             LackedBy.BOTH,
-            "Answers writes without a backup that has stalled.",
-            "Writes wait 5 s for their backups on a stalled member, if that member or the key's owner lacks this patch."),
+            "Answers writes without waiting for a backup replica that has stalled.",
+            "Writes wait 5 s for their backup replicas on a stalled member, if that member or the key's owner lacks this patch."),
     REFRESH_AHEAD(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,
@@ -252,7 +252,7 @@ public enum Patch {
     ROW_EXPIRY(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,
-            "Passes an entry's time to live to its row, and publishes the row's end to listeners.",
+            "Passes an entry's time to live to its row, and publishes the row's expiry to listeners.",
             "The member refuses to start if a map has entry-ttl: row."),
     USER_TABLES(
             Kind.FEATURE,

@@ -37,20 +37,20 @@ public final class ShardMetrics {
                 .tags(tags)
                 .register(meters);
         this.commits = Timer.builder("throughline.commit")
-                .description("From sending a batch to its commit on the quorum")
+                .description("Time from sending a batch until its commit is durable")
                 .tags(tags)
                 .publishPercentileHistogram()
                 .register(meters);
         this.stackHeight = DistributionSummary.builder("throughline.stores.stacked")
-                .description("Stores that their lane began together, on its own thread")
+                .description("Writes that the speed-up stacked-stores began together")
                 .tags(tags)
                 .register(meters);
         this.combined = Counter.builder("throughline.stores.combined")
-                .description("Queued writes that shared the store of an earlier write in their partition")
+                .description("Queued writes that shared the commit of an earlier write in their partition")
                 .tags(tags)
                 .register(meters);
         this.loadKeys = DistributionSummary.builder("throughline.load.keys")
-                .description("Keys in each query that refills the cache, for which an operation waited")
+                .description("Keys in each query that answers cache misses")
                 .tags(tags)
                 .register(meters);
         this.standbyKeys = Counter.builder("throughline.standby.loads")
@@ -58,11 +58,11 @@ public final class ShardMetrics {
                 .tags(tags)
                 .register(meters);
         this.standbyRefusals = Counter.builder("throughline.standby.refusals")
-                .description("Queries that a standby left to the primary, as it had not replayed enough")
+                .description("Queries that went to the primary because the standby was behind")
                 .tags(tags)
                 .register(meters);
         this.standbyLag = DistributionSummary.builder("throughline.standby.lag")
-                .description("How much of the primary's log a standby had still to replay when it was asked")
+                .description("WAL that a standby had not yet replayed when it was asked")
                 .baseUnit("bytes")
                 .tags(tags)
                 .register(meters);
@@ -73,7 +73,7 @@ public final class ShardMetrics {
                 .tags(tags)
                 .register(meters);
         this.expired = Counter.builder("throughline.rows.expired")
-                .description("Entries that were removed from their rows because their time to live had ended")
+                .description("Expired entries that were removed from the shard")
                 .tags(tags)
                 .register(meters);
         this.retries = Counter.builder("throughline.batch.retries")
@@ -84,7 +84,7 @@ public final class ShardMetrics {
 
     private Counter refreshes(String outcome) {
         return Counter.builder("throughline.refreshes")
-                .description("Loads in the background, of entries that were read shortly before their end")
+                .description("Loads of refresh-ahead that were sent, or dropped because too many waited")
                 .tags(tags)
                 .tag("outcome", outcome)
                 .register(meters);
@@ -141,7 +141,7 @@ public final class ShardMetrics {
     /** @param lane write or load */
     public void queue(String lane, IntSupplier waiting) {
         Gauge.builder("throughline.queue.waiting", waiting, IntSupplier::getAsInt)
-                .description("Operations that wait for a batch")
+                .description("Operations that wait for a batch (write, load), or for a locked or slow row (locked)")
                 .tags(tags)
                 .tag("lane", lane)
                 .strongReference(true)

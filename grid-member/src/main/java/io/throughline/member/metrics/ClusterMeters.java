@@ -23,7 +23,7 @@ public final class ClusterMeters implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("throughline.cluster.members", () -> cluster.getMembers().size())
-                .description("members in this member's list")
+                .description("members that this member sees")
                 .register(registry);
         Gauge.builder("throughline.partitions.owned", this::owned)
                 .description("partitions that this member owns")

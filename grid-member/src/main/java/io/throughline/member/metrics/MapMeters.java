@@ -39,32 +39,32 @@ public final class MapMeters implements MeterBinder {
 
         void register() {
             counter(
-                    "gets",
+                    "throughline.map.gets",
                     "gets of clients that this member answered; those of embedded applications are not counted",
                     LocalMapStats::getGetOperationCount);
             counter(
-                    "puts",
-                    "puts and sets that this member answered",
+                    "throughline.map.puts",
+                    "puts and sets of clients that this member answered",
                     stats -> stats.getPutOperationCount() + stats.getSetOperationCount());
-            counter("removes", "removes and deletes that this member answered", LocalMapStats::getRemoveOperationCount);
-            counter("expirations", "entries that reached the end of their time", LocalMapStats::getExpirationCount);
-            gauge("entries.owned", "entries of partitions that this member owns", LocalMapStats::getOwnedEntryCount);
-            gauge("entries.backup", "entries that this member keeps for others", LocalMapStats::getBackupEntryCount);
-            gauge("memory.owned.bytes", "heap of the owned entries", LocalMapStats::getOwnedEntryMemoryCost);
-            gauge("memory.backup.bytes", "heap of the backups", LocalMapStats::getBackupEntryMemoryCost);
-            gauge("hits", "hits of the owned entries that are in memory now", LocalMapStats::getHits);
-            gauge("locked", "owned entries that are locked", LocalMapStats::getLockedEntryCount);
+            counter("throughline.map.removes", "removes and deletes of clients that this member answered", LocalMapStats::getRemoveOperationCount);
+            counter("throughline.map.expirations", "entries that expired", LocalMapStats::getExpirationCount);
+            gauge("throughline.map.entries.owned", "entries of partitions that this member owns", LocalMapStats::getOwnedEntryCount);
+            gauge("throughline.map.entries.backup", "backup replicas that this member holds", LocalMapStats::getBackupEntryCount);
+            gauge("throughline.map.memory.owned.bytes", "heap of the owned entries", LocalMapStats::getOwnedEntryMemoryCost);
+            gauge("throughline.map.memory.backup.bytes", "heap of the backup replicas", LocalMapStats::getBackupEntryMemoryCost);
+            gauge("throughline.map.hits", "hits of the owned entries that are in memory now", LocalMapStats::getHits);
+            gauge("throughline.map.locked", "owned entries that are locked", LocalMapStats::getLockedEntryCount);
         }
 
         private void counter(String name, String what, ToDoubleFunction<LocalMapStats> value) {
-            FunctionCounter.builder("throughline.map." + name, snapshot, new MapSnapshot.Total(value))
+            FunctionCounter.builder(name, snapshot, new MapSnapshot.Total(value))
                     .description(what)
                     .tags(tags)
                     .register(registry);
         }
 
         private void gauge(String name, String what, ToDoubleFunction<LocalMapStats> value) {
-            Gauge.builder("throughline.map." + name, snapshot, maps -> maps.sum(value))
+            Gauge.builder(name, snapshot, maps -> maps.sum(value))
                     .description(what)
                     .tags(tags)
                     .strongReference(true)

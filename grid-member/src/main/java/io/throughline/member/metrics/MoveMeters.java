@@ -13,24 +13,24 @@ public record MoveMeters(RoutesSource routes) implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("throughline.routes.version", routes::version)
-                .description("the version of the routes that this member knows")
+                .description("the version of the assignment of partitions to shards; 0 until shards enable")
                 .register(registry);
         gauge(
                 registry,
-                "partitions",
+                "throughline.move.partitions",
                 "partitions that are moving between shards",
                 move -> move.partitions().size());
-        gauge(registry, "rows.done", "rows that the move's current phase has handled", MoveState::rowsDone);
-        gauge(registry, "rows.expected", "rows that the move is expected to have", MoveState::rowsExpected);
+        gauge(registry, "throughline.move.rows.done", "rows that the move's current phase has handled", MoveState::rowsDone);
+        gauge(registry, "throughline.move.rows.expected", "rows that the move is expected to have", MoveState::rowsExpected);
         gauge(
                 registry,
-                "silence.seconds",
-                "time since the mover's last sign of life",
+                "throughline.move.silence.seconds",
+                "time since the last heartbeat of the command that runs the move",
                 move -> move.silence().toSeconds());
     }
 
     private void gauge(MeterRegistry registry, String name, String what, Function<MoveState, Number> value) {
-        Gauge.builder("throughline.move." + name, () -> routes.move().map(value).orElse(0))
+        Gauge.builder(name, () -> routes.move().map(value).orElse(0))
                 .description(what)
                 .register(registry);
     }

@@ -38,18 +38,18 @@ public final class ShardMeters {
         this.config = config;
         this.latest = latest;
         int expected = config.get().durability() == Durability.STANDBYS ? STANDBYS : 0;
-        gauge("standbys.expected", "standbys that the shard should have", of(health -> expected));
+        gauge("throughline.shard.standbys.expected", "standbys that the shard should have", of(health -> expected));
         gauge(
-                "warning",
+                "throughline.shard.warning",
                 "1 if the shard takes writes although something is wrong",
                 of(health -> health.writable() && !health.reason().isEmpty() ? 1 : 0));
-        gauge("writable", "1 if the shard takes writes", of(health -> health.writable() ? 1 : 0));
-        gauge("standbys.streaming", "standbys that receive WAL", of(ShardHealth::streamingStandbys));
-        gauge("standbys.synchronous", "standbys that may acknowledge a commit", of(ShardHealth::synchronousStandbys));
-        gauge("partitions", "partitions whose rows the shard has", partitions);
-        gauge("archive.off", "1 if the shard archives no WAL", shard -> is(State.OFF, archives.apply(shard)));
-        gauge("archive.failing", "1 if archiving fails", shard -> is(State.FAILING, archives.apply(shard)));
-        gauge("archive.last.timestamp.seconds", "when the last WAL file was archived", shard -> {
+        gauge("throughline.shard.writable", "1 if the shard takes writes", of(health -> health.writable() ? 1 : 0));
+        gauge("throughline.shard.standbys.streaming", "physical standbys that receive WAL", of(ShardHealth::streamingStandbys));
+        gauge("throughline.shard.standbys.synchronous", "standbys that may acknowledge a commit", of(ShardHealth::synchronousStandbys));
+        gauge("throughline.shard.partitions", "partitions whose rows the shard has", partitions);
+        gauge("throughline.shard.archive.off", "1 if the shard archives no WAL", shard -> is(State.OFF, archives.apply(shard)));
+        gauge("throughline.shard.archive.failing", "1 if archiving fails", shard -> is(State.FAILING, archives.apply(shard)));
+        gauge("throughline.shard.archive.last.timestamp.seconds", "when the last WAL file was archived", shard -> {
             Instant at = archives.apply(shard).lastAt();
             return at == null ? Double.NaN : at.getEpochSecond();
         });
@@ -73,7 +73,7 @@ public final class ShardMeters {
 
     private void gauge(String name, String what, ToDoubleFunction<String> value) {
         gauges.put(
-                MultiGauge.builder("throughline.shard." + name)
+                MultiGauge.builder(name)
                         .description(what)
                         .register(registry),
                 value);

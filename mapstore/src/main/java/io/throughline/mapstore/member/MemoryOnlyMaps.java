@@ -41,7 +41,7 @@ final class MemoryOnlyMaps {
                         "throughline.maps.undeclared",
                         maps,
                         found -> found.names().size())
-                .description("maps in this member's memory that nobody declared, and that no shard has")
+                .description("maps that are in memory only because nobody declared them")
                 .strongReference(true)
                 .register(meters);
         if (config.undeclaredMaps() == null) {

@@ -64,8 +64,8 @@ final class Keys {
     static final Whole PARTITIONS = ROOT.add(new Whole(
             "partitions",
             new Bounds<>(271, 1, (int) Short.MAX_VALUE, "a row keeps its partition as a smallint"),
-            "Must equal `hazelcast.partition.count`, with at least one for each shard. Every row records its partition, so"
-                    + " the number **cannot change once the grid is created**."));
+            "Must equal `hazelcast.partition.count`, with at least one for each shard. It **cannot change once the grid"
+                    + " is created**."));
     static final Whole MEMBERS = ROOT.add(new Whole(
             "members",
             new Bounds<>(3, 1, 100, "a majority of them has to hear each other before any of them serves"),
@@ -84,7 +84,7 @@ final class Keys {
             new Choice<>(
                     "durability",
                     Durability.STANDBYS,
-                    "[Who keeps a second copy](#durability) of a shard's data: synchronous standbys, a managed service, or nobody."));
+                    "[Who replicates](../operations/postgresql.md#durability) a shard's data: synchronous standbys, a managed service, or nobody."));
 
     static final Block DATABASE =
             ROOT.add(new Block("database", "The database of every shard, and the role that reads and writes rows."));
@@ -96,7 +96,7 @@ final class Keys {
             "password-file",
             null,
             Forms.FILE,
-            "The file with the role's [password](#passwords). Set either this key or `password-env`."));
+            "The file with the role's [password](../operations/postgresql.md#passwords). Set either this key or `password-env`."));
     static final Text PASSWORD_ENV = DATABASE.add(new Text(
             "password-env",
             null,
@@ -138,19 +138,19 @@ final class Keys {
     static final Choice<Tls> TLS = CONNECTIONS.add(new Choice<>(
             "tls",
             Tls.PREFER,
-            "libpq's `sslmode`. [Only `verify-full`](../operations/operations.md#tls-to-postgresql) prevents another server"
+            "libpq's `sslmode`. [Only `verify-full`](../operations/postgresql.md#tls-to-postgresql) prevents another server"
                     + " from posing as yours."));
     static final Text ROOT_CERTIFICATE = CONNECTIONS.add(new Text(
             "root-certificate",
             null,
             Forms.FILE,
-            "A PEM file, which `verify-ca` and `verify-full` require. `system` stands for [the authorities that the machine"
-                    + " trusts](../operations/operations.md#tls-to-postgresql), unless a file of that name exists."));
+            "A PEM file, which `verify-ca` and `verify-full` require. `system` stands for the authorities that the"
+                    + " machine trusts, unless a file of that name exists."));
     static final Whole POOL_SIZE = CONNECTIONS.add(new Whole(
             "pool-size",
             new Bounds<>(5, 4, 100, "every member opens this many connections to every shard"),
             "Connections from one member to one shard, at least `read.lanes` + 3. [The"
-                    + " total](../operations/operations.md#sizing) must fit `max_connections`."));
+                    + " total](../operations/postgresql.md#sizing) must fit `max_connections`."));
     static final Time CONNECT_TIMEOUT = CONNECTIONS.add(new Time(
                     "connect-timeout",
                     times(
@@ -163,8 +163,8 @@ final class Keys {
     static final Time SOCKET_TIMEOUT = CONNECTIONS.add(new Time(
                     "socket-timeout",
                     times("5s", "1s", "10m", "a dead primary is noticed after this long at the latest"),
-                    "A connection that is silent for longer is closed. This is the only limit on a commit's wait for standbys. It"
-                            + " also sets [the time that a slow row gets](../internals/threads.md#side-lanes).")
+                    "A connection that is silent for longer is closed. This also limits a commit's wait for standbys, and the"
+                    + " time that a slow row gets.")
             .inWholeSeconds());
     static final Time START_TIMEOUT = CONNECTIONS.add(new Time(
             "start-timeout",
@@ -173,19 +173,18 @@ final class Keys {
     static final Choice<ChannelBinding> CHANNEL_BINDING = CONNECTIONS.add(new Choice<>(
             "channel-binding",
             ChannelBinding.PREFER,
-            "libpq's `channel_binding`. With `require`, the server must prove by SCRAM that it is the other end of the TLS"
-                    + " connection."));
+            "libpq's `channel_binding`."));
 
-    static final Block WRITE = ROOT.add(new Block("write", "Stores and deletes."));
+    static final Block WRITE = ROOT.add(new Block("write", "Writes to the shards."));
     static final Time WRITE_TIMEOUT = WRITE.add(new Time(
             "timeout",
             TIMEOUT,
-            "How long a store is retried while a primary is replaced, before it ends as [refused or unknown](errors.md). It"
-                    + " must be longer than `connections.socket-timeout`."));
+            "How long a write is retried before it [fails](errors.md). It should cover a failover, and must be longer"
+                    + " than `connections.socket-timeout`. Hazelcast's own timeouts need not match it."));
     static final Whole WRITE_QUEUE = WRITE.add(new Whole(
             "queue-limit",
             QUEUE_LIMIT,
-            "How many stores may wait for one shard on one member. Further stores are refused at once."));
+            "How many writes may wait for one shard on one member. Further ones are refused."));
     static final Whole WRITE_BATCH = WRITE.add(new Whole(
             "batch-limit",
             BATCH_LIMIT,
@@ -193,25 +192,24 @@ final class Keys {
     static final Choice<OnDegraded> ON_DEGRADED = WRITE.add(new Choice<>(
             "on-degraded",
             OnDegraded.REFUSE,
-            "What happens to a write that [would not be replicated](durability.md). `warn` acknowledges it, although it can"
+            "What happens to a write that [would not be replicated](../operations/postgresql.md#what-a-write-checks). `warn` acknowledges it, although it can"
                     + " be lost. It applies to `durability: standbys` only."));
 
-    static final Block READ = ROOT.add(new Block("read", "Loads."));
+    static final Block READ = ROOT.add(new Block("read", "Reads from the shards after cache misses."));
     static final Time READ_TIMEOUT = READ.add(new Time(
-            "timeout", TIMEOUT, "How long a load is retried. It must be longer than `connections.socket-timeout`."));
+            "timeout", TIMEOUT, "How long a read from a shard is retried. It must be longer than `connections.socket-timeout`."));
     static final Whole READ_QUEUE = READ.add(new Whole(
             "queue-limit",
             QUEUE_LIMIT,
-            "How many loads may wait in one lane of a shard on one member. Further loads are refused at once."));
+            "How many reads may wait for each of the `lanes`. Further ones are refused."));
     static final Whole READ_BATCH = READ.add(new Whole(
             "batch-limit", BATCH_LIMIT, "The maximum number of keys in one query. It must not exceed `queue-limit`."));
     static final Whole LANES = READ.add(new Whole(
             "lanes",
             new Bounds<>(2, 1, 16, "each lane keeps a connection busy"),
-            "The maximum number of concurrent queries from one member to one shard. [A further lane is"
-                    + " used](../internals/threads.md#calls-with-many-keys) when the first is slow or full."));
+            "The maximum number of concurrent queries from one member to one shard."));
     static final Choice<ReadFrom> READ_FROM =
-            READ.add(new Choice<>("from", ReadFrom.PRIMARY, "[Which servers](#reading-from-standbys) answer loads."));
+            READ.add(new Choice<>("from", ReadFrom.PRIMARY, "[Which servers](#reading-from-standbys) answer cache misses."));
 
     static final Block ATTEMPTS = ROOT.add(new Block("attempts", "What rows accept from resilient clients."));
     static final Time MAX_CLOCK_SKEW = ATTEMPTS.add(new Time(
@@ -221,19 +219,18 @@ final class Keys {
                     "1s",
                     "1h",
                     "a deadline from a clock that is ahead makes a row refuse everyone else's attempts until then"),
-            "How far a client's [deadline](../internals/attempts.md) may be ahead of a shard's clock."));
+            "How far the deadline of a client's write may be ahead of a shard's clock."));
     static final Time TOMBSTONE_RETENTION = ATTEMPTS.add(new Time(
             "tombstone-retention",
             times("1h", "60s", "30d", "an attempt that arrives later than this would bring a deleted key back"),
-            "How long a shard remembers a deleted key that resilient clients have written, so that a late attempt cannot"
-                    + " bring it back."));
+            "How long a shard remembers a deleted key, so that a resilient client's late write cannot bring it back."));
 
     static final Block FALLBACK =
             ROOT.add(new Block("fallback", "What a resilient client does when a member is slow."));
     static final Time CACHE_TIMEOUT = FALLBACK.add(new Time(
             "cache-timeout",
             times("250ms", "10ms", "60s", "a slow member holds an operation up for this long"),
-            "How long an operation waits for the cache."));
+            "How long an operation waits for a member before it goes to the shard."));
     static final Time DIRECT_TIMEOUT = FALLBACK.add(new Time(
             "direct-timeout",
             TIMEOUT,
@@ -247,14 +244,12 @@ final class Keys {
     static final Whole FALLBACK_CONNECTIONS = FALLBACK.add(new Whole(
             "connections",
             new Bounds<>(4, 1, 100, "every client may open this many connections to every shard"),
-            "The maximum number of connections from one client to one shard. [The total](../operations/operations.md#sizing)"
-                    + " must fit `max_connections`."));
+            "The maximum number of connections from one client to one shard."));
     static final Whole FALLBACK_QUEUE = FALLBACK.add(
             new Whole(
                     "queue-limit",
                     new Bounds<>(1_000, 1, 1_000_000, WAITING),
-                    "How many reads, and how many writes, may [wait for one"
-                            + " shard](../internals/attempts.md#queues-of-direct-operations) in one client. Further ones are refused at once."));
+                    "How many reads, and how many writes, may wait for one shard in one client. Further ones are refused."));
 
     static final Choice<UndeclaredMaps> UNDECLARED_MAPS = ROOT.add(new Choice<>(
             "undeclared-maps",
@@ -265,24 +260,23 @@ final class Keys {
     static final Choice<WholeMapCalls> WHOLE_MAP_CALLS = ROOT.add(new Choice<>(
             "whole-map-calls",
             WholeMapCalls.MEMORY,
-            "What [`size`, queries, iterators and `clear`](../guides/whole-maps.md) see in the maps that don't have this key."
-                    + " The shipped file and new grids say `stored`."));
+            "What [`size`, queries, iterators and `clear`](../guides/whole-maps.md) see. The shipped file and new grids"
+                    + " say `stored`."));
     static final Choice<EntryTtl> ENTRY_TTL = ROOT.add(
             new Choice<>(
                     "entry-ttl",
                     EntryTtl.MEMORY,
-                    "Whether [an entry's own time to live](../guides/expiry.md) ends its row, in the maps that don't have this key."));
+                    "Whether [an entry's own time to live](../guides/expiry.md) applies to its row, or only to the cached entry."));
     static final Choice<Semantics> SEMANTICS = ROOT.add(new Choice<>(
             "semantics",
             Semantics.CACHE,
-            "Whether the maps that don't have this key behave like maps without a store, with [your own"
-                    + " settings](../guides/map-settings.md), or like caches in front of tables. `plain` implies `whole-map-calls:"
-                    + " stored` and `entry-ttl: row`."));
+            "Whether maps are [plain maps or cache maps](../start/concepts.md). `plain` implies `whole-map-calls: stored`"
+                    + " and `entry-ttl: row`."));
 
     static final Flag MANAGEMENT_CENTER_WRITES = ROOT.add(new Flag(
             "management-center-writes",
             true,
-            "Whether [Management Center](../operations/management-center.md#clear-data-and-other-writes) may change or delete rows, as its"
+            "Whether [Management Center](../operations/monitoring.md#clear-data-and-other-writes) may change or delete rows, as its"
                     + " *Clear Data* does. The shipped file and new grids say `false`."));
 
     private static final Block MAP = new Block("map", "");
@@ -291,7 +285,7 @@ final class Keys {
                     "maps",
                     Forms.MAP_OR_PATTERN,
                     MAP,
-                    "The maps that are written through to the shards, by name or by [pattern](../guides/objects.md#maps-by-pattern)."));
+                    "The maps that are written through to the shards, by name or by [pattern](../guides/clients.md#maps-by-pattern)."));
     static final Choice<ValueFormat> VALUE_FORMAT = MAP.add(new Choice<>(
             "value-format",
             ValueFormat.class,
@@ -308,14 +302,13 @@ final class Keys {
             "schema",
             null,
             Forms.SCHEMA,
-            "The PostgreSQL schema of the map's table. The default is the map's name in lower case, with `_` for punctuation"
-                    + " and spaces, so `order-items` gets `order_items`. Each map needs its own, so set it if two names give the same"
-                    + " one. A name that is not ASCII needs it too."));
+            "The PostgreSQL schema of the map's table, which no other map may share. By default, `Order-Items` gets"
+                    + " `order_items`. A name that is not ASCII has no default."));
     static final Whole MAX_VALUE_BYTES = MAP.add(new Whole(
             "max-value-bytes",
             new Bounds<>(
                     MIB, 1, 64 * MIB, "a value is in memory on three members and travels in one statement with others"),
-            "A larger value is refused before anything is sent to the shard. The default for a plain map is "
+            "A larger value is refused. The default for a plain map is "
                     + PLAIN_MAX_VALUE_BYTES + "."));
     static final Choice<ReadFrom> MAP_READ_FROM =
             MAP.add(new Choice<>("read-from", ReadFrom.class, null, "Overrides `read.from` for this map."));
@@ -328,12 +321,11 @@ final class Keys {
                             0.5,
                             0.95,
                             "the share of its time to live after which an entry that is read is loaded anew"),
-                    "An entry that is read after this fraction of its TTL is [reloaded in the"
-                            + " background](../guides/clients.md#what-is-read-all-the-time). 0.8 is a good choice. Without the key, none is."));
+                    "An entry that is read after this fraction of its TTL is [reloaded](../guides/clients.md#refresh-ahead) in the background. 0.8 is a good choice."));
     static final Choice<InitialLoad> INITIAL_LOAD = MAP.add(new Choice<>(
             "initial-load",
             InitialLoad.NONE,
-            "Which rows are [loaded into memory at startup](#memory-that-is-warm-from-the-start)."));
+            "Which rows are [loaded into memory at startup](#preloading)."));
     static final Choice<KeyFormat> KEY_FORMAT = MAP.add(new Choice<>(
             "key-format",
             KeyFormat.TEXT,
@@ -400,13 +392,13 @@ final class Keys {
                     "excluded-maps",
                     "names and patterns",
                     "write a list such as [sessions, \"tmp-*\"], or leave the key out",
-                    "Maps that [no pattern takes](../guides/objects.md#some-maps), and that `undeclared-maps: store` leaves alone."));
+                    "Maps that [no pattern takes](../guides/clients.md#maps-by-pattern), and that `undeclared-maps: store` leaves alone."));
 
-    static final Block CONSOLE = ROOT.add(new Block("console", "The page that each member serves on its health port."));
+    static final Block CONSOLE = ROOT.add(new Block("console", "The console that each member serves on its health port."));
     static final Flag CONSOLE_ENABLED = CONSOLE.add(new Flag(
             "enabled",
             ConsoleConfig.DEFAULT.enabled(),
-            "Whether members serve [the console](../operations/console.md) on their health port."));
+            "Whether members serve [the console](../operations/monitoring.md#the-console) on their health port."));
     static final Flag SHOW_VALUES = CONSOLE.add(
             new Flag(
                     "show-values",
@@ -433,7 +425,7 @@ final class Keys {
             new Choice<>(
                     "mode",
                     Mode.REQUIRE,
-                    "Only `require` protects the grid. The others are stages in [securing a running grid](../operations/securing.md)."));
+                    "Only `require` protects the grid. The others are stages in [securing a running grid](../operations/security.md#a-running-grid)."));
     static final Block MEMBER_TLS = SECURITY.add(new Block("tls", "A member's PEM files."));
     static final Text AUTHORITY = MEMBER_TLS.add(new Text(
             "authority", "tls/ca.pem", Forms.FILE, "The certificates of the authorities that members trust, as PEM."));
@@ -459,7 +451,7 @@ final class Keys {
             "structures",
             Forms.MAP_OR_PATTERN,
             STRUCTURE,
-            "The rights for structures that have no table. All entries that match apply."));
+            "The rights for structures that have no table, by name or pattern. All entries that match apply."));
     static final Texts READERS = STRUCTURE.add(new Texts("read", "PostgreSQL roles", "Who may read the structure."));
     static final Texts WRITERS = STRUCTURE.add(new Texts("write", "PostgreSQL roles", "Who may change the structure."));
 

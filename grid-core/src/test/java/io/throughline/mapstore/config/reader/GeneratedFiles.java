@@ -225,7 +225,7 @@ final class GeneratedFiles {
     }
 
     private static String table(List<String> blocks) {
-        StringBuilder table = new StringBuilder("| key | default | allowed | meaning |\n| --- | --- | --- | --- |\n");
+        StringBuilder table = new StringBuilder("| key | default | allowed | meaning |\n|---|---|---|---|\n");
         byPath().forEach((path, key) -> {
             boolean top = !path.contains(".") && !(key instanceof Block || key instanceof Named);
             if (blocks.contains(top ? "top" : path.split("\\.")[0]) && hasRow(path, key)) {
@@ -258,9 +258,8 @@ final class GeneratedFiles {
         } else if (key instanceof Choice<?> choice) {
             return "`" + String.join("`, `", choice.words()) + "`";
         } else if (key instanceof Text text) {
-            return text.form().rule();
-        } else if (key instanceof Named named) {
-            return named.names().rule();
+            // The rules for names are long, and the message about a wrong name states them.
+            return text.form().equals(Forms.FILE) ? "path" : "name";
         } else if (key instanceof Texts texts) {
             return "a list of " + texts.what();
         }

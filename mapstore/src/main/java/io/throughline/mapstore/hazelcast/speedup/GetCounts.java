@@ -16,7 +16,7 @@ public record GetCounts(Counter fromMemory, Counter fromShard, MapGets byMap) {
 
     private static Counter counter(MeterRegistry meters, String from) {
         return Counter.builder("throughline.gets")
-                .description("Gets of single keys that were answered from memory, or asked a shard")
+                .description("Gets of single keys that were answered from memory, or from a shard")
                 .tag("from", from)
                 .register(meters);
     }

@@ -1,0 +1,52 @@
+package io.throughline.commands;
+
+import static io.throughline.commands.GeneratedPage.header;
+import static io.throughline.commands.GeneratedPage.row;
+import static java.util.stream.Collectors.joining;
+
+import io.throughline.mapstore.PatchStatus.Kind;
+import io.throughline.mapstore.config.Patch;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Generates the manual's lists of patches from {@link Patch}. */
+class GeneratedPatchesTest {
+
+    private final GeneratedPage page = new GeneratedPage("reference/patches.md");
+
+    @Test
+    void the_page_lists_every_patch_under_its_kind() throws IOException {
+        for (Kind kind : Kind.values()) {
+            String rows = Patch.of(kind).stream()
+                    .map(patch -> row(name(patch), patch.purpose()))
+                    .collect(joining());
+
+            page.assertHolds(kind.name(), header("patch", "purpose") + rows);
+        }
+    }
+
+    @Test
+    void the_page_says_what_a_stock_member_lacks() throws IOException {
+        String rows = Stream.of(Patch.values())
+                .filter(patch -> patch.lackedBy().stock())
+                .map(patch -> row(name(patch), patch.withoutIt()))
+                .collect(joining());
+
+        page.assertHolds("stock", header("patch", "without it") + rows);
+    }
+
+    @Test
+    void the_page_says_what_enterprise_can_have() throws IOException {
+        String sentence = Stream.of(Patch.values())
+                .filter(patch -> !patch.lackedBy().enterprise())
+                .map(GeneratedPatchesTest::name)
+                .collect(joining(", ", "Enterprise can have only these patches: ", "."));
+
+        page.assertHolds("enterprise", sentence);
+    }
+
+    private static String name(Patch patch) {
+        return "`" + patch.key() + "`";
+    }
+}
