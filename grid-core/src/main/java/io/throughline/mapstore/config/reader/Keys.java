@@ -239,8 +239,8 @@ final class Keys {
     static final Time OVERLAY = FALLBACK.add(new Time(
             "overlay",
             times("5s", "1s", "1h", "a member may hold what it had for one time to live"),
-            "How long a client reads a key from the shard after writing it there directly. Members refuse to start if a map's"
-                    + " `time-to-live-seconds` is longer."));
+            "How long a client reads a key from the shard after writing it there directly. It must be at least every cache map's"
+                    + " `time-to-live-seconds`, and at least 5s if there is a plain map."));
     static final Whole FALLBACK_CONNECTIONS = FALLBACK.add(new Whole(
             "connections",
             new Bounds<>(4, 1, 100, "every client may open this many connections to every shard"),
