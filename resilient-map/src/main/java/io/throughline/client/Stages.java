@@ -12,7 +12,7 @@ final class Stages {
 
     /**
      * With an executor of our own making, as Hazelcast would else run it in the common pool, which on two cores gives every
-     * callback a new thread (docs/internals/threads.md).
+     * callback a new thread.
      */
     // What is done by then has its own ways to fail.
     @SuppressWarnings("FutureReturnValueIgnored")

@@ -37,7 +37,19 @@ final class Judgement {
 
     private Judgement() {}
 
-    /** @param keepFor whether the run had {@code --keep-for}, whose bound is exactly the TTL (docs/internals/torture.md says why) */
+    /**
+     * Checks the history of a run. With {@code --keep-for}, the bound on stale reads is exactly the TTL. It needs no margin, for these
+     * reasons:
+     *
+     * <ul>
+     *   <li>Hazelcast rounds an entry's expiry time down to whole seconds, and every read compares it with the clock.
+     *   <li>The TTL of a get or put counts from before the member asks the shard.
+     *   <li>A lease prolongs an entry to one TTL after a moment that lies before the poll that proved it.
+     *   <li>Members load from the primaries, so no standby's lag is added.
+     * </ul>
+     *
+     * <p>Locks, {@code getAll} and {@code executeOnKeys} can exceed this bound, so the run does not use them on the SQL client's keys.
+     */
     static CheckResult of(Evidence evidence, boolean keepFor) {
         List<Nemesis.Unrest> clocks = evidence.unrest().stream()
                 .filter(each -> each.faults().contains(FaultName.CLOCK))

@@ -1,4 +1,23 @@
-/** Clients under real faults, and a checker of what they saw. */
+/**
+ * Clients under real faults, and a checker of what they saw. docs/internals/proofs.md explains the test and its main gaps. These are the
+ * smaller ones:
+ *
+ * <ul>
+ *   <li>Under {@code silence-primary}, the kernel still acknowledges packets on open connections. The port refuses connections during the
+ *       promotion.
+ *   <li>{@code --moves} never removes the first two shards, and its tables are small.
+ *   <li>Setting the machine's own clock during a run can cause false findings.
+ *   <li>{@code lock-keys} locks only keys of {@code kv}, and releases them within the time to live. Calls that ignore locks never write the
+ *       {@code locked} keys.
+ *   <li>The checker would not notice a {@code removeAll} or {@code executeOnEntries} that skips an entry in memory.
+ *   <li>The map {@code timed} gets no whole-map calls that write, no {@code setTtl}, no entry processor and no listener.
+ *   <li>The map {@code orders} gets no Compact records and no whole-map reads from the rows. The pattern has only one map.
+ *   <li>The backups of the hot keys are not read, and nobody listens to their events.
+ *   <li>No client recovers an XA transaction that another has left prepared.
+ *   <li>The SQL client changes one row at a time, and never truncates a table.
+ *   <li>With {@code --keep-for}, the embedded member's sampler is not read.
+ * </ul>
+ */
 @NullMarked
 package io.throughline.torture;
 

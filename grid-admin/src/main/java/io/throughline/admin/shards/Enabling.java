@@ -22,7 +22,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Gives a running grid its routes, and keeps earlier releases out (docs/internals/moves.md). Every step can be repeated. Not thread-safe. */
+/**
+ * Gives a running grid its routes (docs/internals/moves.md). Earlier releases would write to the old shard, so {@code shards enable} keeps
+ * them out in these ways:
+ *
+ * <ul>
+ *   <li>The constraint {@code upgrade_this_member} rejects the writer row of an earlier member.
+ *   <li>The shard's name in {@code throughline.grid} gets the suffix "(upgrade this program)". Members and resilient clients compare that
+ *       name.
+ *   <li>{@code throughline.shard_map} gets a row with that text in place of a shard's name. An earlier Python client then refuses to start.
+ *   <li>The sessions of resilient clients are terminated, because those compare the name only when they connect. They are found by their
+ *       {@code application_name}, by the members' role, or by an advisory lock that clients share since 0.3.0.
+ *   <li>Each map's table refuses earlier commands, and earlier clients that were overlooked (sql/routes/earlier_commands.sql).
+ *   <li>throughline.yaml gets {@code resharding: true}, which earlier commands refuse as an unknown key.
+ * </ul>
+ *
+ * <p>Every step can be repeated. Not thread-safe.
+ */
 public final class Enabling {
 
     static final String AGAIN =

@@ -47,7 +47,7 @@ public final class JvmFlags {
     }
 
     /**
-     * Limits Hazelcast's threads for members that share this machine, since each would assume that it has all cores (docs/internals/threads.md).
+     * Limits Hazelcast's threads for members that share this machine, since each would assume that it has all cores.
      * Flags that come later on the command line override these.
      *
      * @param members how many share the cores, at least 1

@@ -406,7 +406,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
 
     /**
      * An attempt is not sent again: by then its row may have taken it, and forgotten it for newer ones, and would take it a second
-     * time (docs/internals/model.md). Its client goes to the shard, where that is asked.
+     * time (docs/internals/races.md). Its client goes to the shard, where that is asked.
      */
     private static void inDoubt(PendingWrite row, SQLException failure) {
         if (row.row().mayBeSentTwice()) {

@@ -6,8 +6,10 @@ import java.util.function.BooleanSupplier;
 /**
  * Lets a lane's next batch gather. A commit costs about the same whatever its size, so under load a fuller
  * batch pays for a wait that stays a fraction of the commits it saves; with few callers the wait would only be latency. It goes by
- * what commits usually take: after a single slow one, as when a collector has stopped the member, callers have gathered already
- * (docs/internals/threads.md).
+ * what commits usually take: after a single slow one, as when a collector has stopped the member, callers have gathered already.
+ *
+ * <p>A longer pause would leave the processors idle, and a shorter one would spend their time on commits. A load lane pauses only after
+ * loads from standbys, because those cost the primary the same for each query, however many keys it has.
  *
  * <p>For the lane's thread alone.
  */

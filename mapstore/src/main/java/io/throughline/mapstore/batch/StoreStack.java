@@ -7,6 +7,17 @@ import org.slf4j.LoggerFactory;
  * Stores of one batch on their lane's own thread, each begun inside the one before, at the place where that would wait. The
  * innermost has the lane write the batch, and when it returns so do all the others: nobody has to be woken.
  *
+ * <p>These rules keep a stack safe:
+ *
+ * <ul>
+ *   <li>A store joins only if its key and value have types that the map store accepts. Deserializing others would run foreign code on the
+ *       lane's thread.
+ *   <li>A store that would have to wait stays out, because the whole stack would wait with it.
+ *   <li>A putAll that leaves a stack keeps what it has stored, so that no trigger sees a committed row twice.
+ *   <li>When the most urgent store exceeds {@code write.timeout}, the member closes the connection, because the store's own thread is
+ *       blocked on that socket. If the lane has to find a new connection, the caller's answer can be about 3 s late.
+ * </ul>
+ *
  * <p>For the lane's thread alone.
  */
 final class StoreStack {

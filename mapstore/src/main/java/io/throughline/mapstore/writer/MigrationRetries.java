@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Of which partitions a store may come that has been done before: Hazelcast runs again what was under way when a partition moved, at its
- * new owner, or at the old one if it stayed after all. Who can't do such a store must not say that nothing was stored (docs/internals/model.md).
+ * new owner, or at the old one if it stayed after all. Who can't do such a store must not say that nothing was stored.
  * Thread-safe.
  */
 public final class MigrationRetries {

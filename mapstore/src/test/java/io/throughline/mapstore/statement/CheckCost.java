@@ -23,8 +23,11 @@ import java.util.Random;
 import java.util.UUID;
 
 /**
- * What the writer check and the RPO guard cost a batch: rows a second over one connection to a shard of three nodes, with
- * and without them, in interleaved rounds. Not a test: run by hand, see docs/internals/writers.md.
+ * Measures what the writer's lock and the replication check cost a batch. It counts the rows a second over one connection to a shard of
+ * three nodes, with and without them, in interleaved rounds.
+ *
+ * <p>This is not a test. Run {@code ./grid --version && mvn test-compile -pl mapstore -am}, and start this class with
+ * {@code mapstore/target/test-classes} and the jars of {@code target/grid/current/lib} on the class path.
  */
 final class CheckCost {
 

@@ -1,6 +1,11 @@
 package io.throughline.client.direct;
 
-/** How many milliseconds the clocks that may have stamped a row's operations are behind and ahead of its present shard's clock. */
+/**
+ * How many milliseconds the clocks that may have stamped a row's operations are behind and ahead of its present shard's clock.
+ *
+ * <p>After a move, the slower clock decides whether an operation may be forgotten, and the faster one whether a write came later. While
+ * they are apart, a fallback on a busy key is more likely to have an unknown outcome.
+ */
 record ClockSpread(long behind, long ahead) {
 
     static final ClockSpread NONE = new ClockSpread(0, 0);

@@ -58,7 +58,7 @@ final class LockKeys implements FaultInjector {
         return String.join(", ", names);
     }
 
-    /** By the thread that has the locks. Left to the members, with the overlay taken out, a read was 8.5 s behind (docs/internals/torture.md). */
+    /** By the thread that has the locks. Left to the members, with the overlay taken out, a read was 8.5 s behind. */
     @Override
     public void heal() {
         HazelcastInstance client = holder;

@@ -46,7 +46,7 @@ class ModelTest {
                 .isEqualTo(1);
     }
 
-    /** What the search found, and nothing prevents: docs/internals/model.md. */
+    /** What the search found, and nothing prevents: docs/internals/races.md. */
     @Test
     void an_attempt_that_hazelcast_runs_twice_is_taken_twice_if_the_row_has_forgotten_it_before_its_deadline() {
         Scenario scenario = Bounds.SECOND_RUN.scenario().with(Trait.FORGOTTEN_ATTEMPTS);

@@ -84,7 +84,7 @@ final class RequestRules implements Rules {
         }
     }
 
-    /** What it serves in the moment before it hears that it was removed is left out otherwise: docs/internals/model.md. */
+    /** What it serves in the moment before it hears that it was removed is left out otherwise: docs/internals/races.md. */
     private boolean servesUnaware() {
         return setting.has(Trait.WAKES_UNAWARE) || !setting.has(Mechanism.MEMORY_BOUND);
     }

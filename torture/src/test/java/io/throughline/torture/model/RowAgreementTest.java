@@ -178,7 +178,7 @@ class RowAgreementTest {
         batch.clear();
     }
 
-    /** What the model found, on the real row: docs/internals/model.md. */
+    /** What the model found, on the real row: docs/internals/races.md. */
     @Test
     void an_attempt_is_taken_again_before_its_deadline_when_four_others_were() throws SQLException {
         shard.holds(Map.of());

@@ -21,11 +21,11 @@ record Scenario(
     enum Trait {
         /** Refills come from a standby. */
         STANDBY_REFILLS,
-        /** A row may take an attempt again that it has forgotten, before its deadline: docs/internals/model.md, "What it found". */
+        /** A row may take an attempt again that it has forgotten, before its deadline: docs/internals/races.md. */
         FORGOTTEN_ATTEMPTS,
         /** A member may refuse what it has not sent. */
         REFUSALS,
-        /** A member that wakes serves what it has, before it hears that it was removed: docs/internals/model.md, "What it found". */
+        /** A member that wakes serves what it has, before it hears that it was removed: docs/internals/races.md. */
         WAKES_UNAWARE,
         /** It answers evictions in that moment. */
         EVICTS_UNAWARE,

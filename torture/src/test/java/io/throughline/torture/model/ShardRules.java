@@ -93,7 +93,7 @@ final class ShardRules implements Rules {
         if (attempted.outcome() == AttemptOutcome.APPLIED
                 && batch.deadline() >= rest.now()
                 && forgotten(rest, operation)) {
-            return; // Left out: docs/internals/model.md, "What it found".
+            return; // Left out: docs/internals/races.md.
         }
         State judged = attempted.outcome() == AttemptOutcome.APPLIED
                 ? judge.takesEffect(changed, operation, batch.member(), batch.deadline())

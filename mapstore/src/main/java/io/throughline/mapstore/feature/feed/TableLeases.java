@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  *
  * <p><b>Why it holds.</b> A lease begins by dropping all entries of the partition, behind the loads that are under way. From then on each
  * change is dropped in the same way, and the proven time passes a poll only when its drops are done. Whatever could hide a change ends the
- * lease, which leaves the proven time where it is. docs/internals/model.md shows what breaks without each rule.
+ * lease, which leaves the proven time where it is. {@code LeaseModelTest} shows what breaks without each rule.
  *
  * <p>{@link #provenMillis} and {@link #doubt} are thread-safe. Only the feed's thread calls the other methods.
  */

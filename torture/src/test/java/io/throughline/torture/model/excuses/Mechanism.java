@@ -1,6 +1,6 @@
 package io.throughline.torture.model.excuses;
 
-/** The safety rules of an excuse. docs/internals/model.md says what happens without each. */
+/** The safety rules of an excuse. {@link ExcuseModelTest} prints what happens without each. */
 enum Mechanism {
     EXCUSE_IS_RECORDED_FIRST(Scenario.ONE_BACKUP),
     EXCUSED_BACKUP_DROPS_ITS_COPIES(Scenario.ONE_BACKUP),
