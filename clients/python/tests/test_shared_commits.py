@@ -7,6 +7,7 @@ from concurrent.futures import Future
 from contextlib import contextmanager
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 import throughline
@@ -25,6 +26,7 @@ from throughline.breaker import Breaker
 from throughline.map_operations import MapOperations
 from throughline.operation import Verb
 from throughline.resilient_write import ResilientPut
+from throughline.shard import DirectShard
 from throughline.statements import Kind
 
 SHARD = "shard-1"
@@ -111,10 +113,12 @@ def test_puts_share_a_commit_and_each_keeps_its_time_to_live(
     keys = keys_of_shard(shards, 3)
     for name in ("codes", "plain_rows"):
         map = resilient._operations(name)
-        with piling_up(resilient):
-            calls = [map.put(keys[0], "hour", 3600), map.put(keys[1], "permanent"), map.put(keys[2], "day", 86400)]
-        assert all_from_the_shard(calls)
-        assert commits(grid, name, keys) == 1
+        # Each owner soon updates its rows of a plain map to fill in the max-idle, so xmin does not tell who has inserted them.
+        with patch.object(DirectShard, "write_copies", autospec=True, side_effect=DirectShard.write_copies) as sent:
+            with piling_up(resilient):
+                calls = [map.put(keys[0], "hour", 3600), map.put(keys[1], "permanent"), map.put(keys[2], "day", 86400)]
+            assert all_from_the_shard(calls)
+        assert {len(batch.args[2]) for batch in sent.call_args_list} == {len(keys)}
         with grid.connect(SHARD) as shard:
             query = f"SELECT value, ceil(extract(epoch FROM expires_at - now()) / 3600) FROM {name}.entries WHERE key = %s"
             assert [shard.execute(query, [key]).fetchone() for key in keys] == [("hour", 1), ("permanent", None), ("day", 24)]

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
@@ -339,35 +340,38 @@ class AuditTest {
     void under_load_and_with_writes_straight_to_the_shards_there_is_no_difference() {
         AtomicBoolean stop = new AtomicBoolean();
         try (DirectGrid shards = DirectGrid.open(running.config(), new SimpleMeterRegistry())) {
-            List<CompletableFuture<Integer>> load = new ArrayList<>();
+            AtomicInteger written = new AtomicInteger();
+            List<CompletableFuture<Void>> load = new ArrayList<>();
             for (int thread = 0; thread < 4; thread++) {
                 int number = thread;
-                load.add(CompletableFuture.supplyAsync(() -> write(shards.map("kv", String.class), number, stop)));
+                load.add(CompletableFuture.runAsync(() -> write(shards.map("kv", String.class), number, stop, written)));
             }
 
-            JsonNode report =
-                    remote.grid("audit", "--json").expect(ExitCode.DONE).json();
+            // An audit can be over before it has met a write. It is repeated until then, and none may find a difference.
+            await().atMost(Duration.ofMinutes(3))
+                    .pollInSameThread()
+                    .until(
+                            () -> remote.grid("audit", "--json").expect(ExitCode.DONE).json(),
+                            report -> report.path("passing").asInt() > 0 && written.get() > 200);
 
             stop.set(true);
-            assertThat(report.path("passing").asInt()).isPositive();
-            assertThat(load).allSatisfy(writes -> assertThat(writes.join()).isGreaterThan(50));
+            load.forEach(CompletableFuture::join);
         } finally {
             stop.set(true);
         }
     }
 
     /** Every third put goes to the shard, as a resilient client's fallback does whose eviction has not arrived yet. */
-    private int write(DirectMap rows, int thread, AtomicBoolean stop) {
-        int writes = 0;
-        for (; !stop.get(); writes++) {
+    private void write(DirectMap rows, int thread, AtomicBoolean stop, AtomicInteger written) {
+        for (int writes = 0; !stop.get(); writes++) {
             String key = "audit-load-" + thread + "-" + writes % 20;
             if (writes % 3 == 0) {
                 rows.put(key, "direct " + writes).run(null, new Sending(Duration.ofSeconds(15)));
             } else {
                 map.put(key, "put " + writes);
             }
+            written.incrementAndGet();
         }
-        return writes;
     }
 
     @Test
