@@ -301,7 +301,7 @@ services:
       interval: 10s
     deploy: {resources: {limits: {cpus: "1", memory: 512m, pids: 256}}}
 
-  # http://127.0.0.1:8080 (docs/operations/management-center.md). It keeps its settings and its history in /data.
+  # http://127.0.0.1:8080 (docs/operations/monitoring.md#management-center). It keeps its settings and its history in /data.
   management-center:
     <<: *service
     image: ${MANAGEMENT_CENTER_IMAGE:-hazelcast/management-center:5.11.0}

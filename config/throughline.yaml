@@ -6,13 +6,13 @@
 # grid: throughline               # the grid's name
 # partitions: 271                 # the same as hazelcast.partition.count in hazelcast.yaml; fixed once the grid is made
 # members: 3                      # the size that the cluster is meant to have; a majority of it must be heard to serve
-# strict-lease: false             # true: a lost member's keys take no writes for one TTL (docs/internals/writers.md)
+# strict-lease: false             # true: a lost member's keys take no writes for one TTL (docs/internals/write-path.md)
 # resharding: false               # './grid shards enable' sets it, so that earlier releases refuse this file
 # durability: standbys            # who keeps a second copy: standbys, provider (a managed service) or single (nobody)
 
 # What becomes of a map that neither this file nor hazelcast.yaml names, such as a misspelt one. refuse: its operations fail, with
 # the names that there are. memory: Hazelcast keeps it in memory and nowhere else, for data that need not be stored.
-# With store it is written through, whatever the types of its keys and values (docs/guides/objects.md).
+# With store it is written through, whatever the types of its keys and values (docs/guides/clients.md).
 undeclared-maps: refuse
 
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
@@ -21,7 +21,7 @@ whole-map-calls: stored
 # entry-ttl: memory               # row: when a put's time to live is over, the row expires too
 # semantics: cache                # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
-# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/management-center.md).
+# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md#management-center).
 management-center-writes: false
 
 # Logins, rights and TLS need a block named security, which --secure writes (docs/operations/security.md).

@@ -192,7 +192,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, member: member-1}
             exp_annotations:
-              summary: "a certificate that member-1 uses has 29 days left (docs/operations/securing.md)"
+              summary: "a certificate that member-1 uses has 29 days left (docs/operations/security.md)"
       - alertname: ManyFailedLogins
         eval_time: 10m
       - alertname: ManyFailedLogins
@@ -214,7 +214,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, member: member-1}
             exp_annotations:
-              summary: "member-1 still lets anybody in; set security.mode to require (docs/operations/securing.md)"
+              summary: "member-1 still lets anybody in; set security.mode to require (docs/operations/security.md)"
 
   - name: a move advances, gets stuck, advances, loses its mover and ends
     interval: 1m

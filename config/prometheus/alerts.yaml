@@ -25,7 +25,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.member }} uses {{ $value | humanizePercentage }} of its heap (docs/operations/sizing.md)"
+          summary: "{{ $labels.member }} uses {{ $value | humanizePercentage }} of its heap (docs/operations/members.md#sizing-the-heap)"
       - alert: OperationsFail
         # But for codes that are the caller's mistake, and those by which a resilient client goes on to the shard.
         expr: sum by (code) (rate(throughline_refusals_total{code!~"KEY_.*|VALUE_.*|MAP_UNDECLARED|ACCESS_DENIED|ATTEMPT_.*"}[1m])) > 0
@@ -124,7 +124,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "a certificate that {{ $labels.member }} uses has {{ $value }} days left (docs/operations/securing.md)"
+          summary: "a certificate that {{ $labels.member }} uses has {{ $value }} days left (docs/operations/security.md)"
       - alert: ManyFailedLogins
         expr: sum(increase(throughline_logins_total{outcome=~"refused|throttled"}[5m])) > 50
         labels: {severity: warning}
@@ -141,7 +141,7 @@ groups:
         for: 60m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.member }} still lets anybody in; set security.mode to require (docs/operations/securing.md)"
+          summary: "{{ $labels.member }} still lets anybody in; set security.mode to require (docs/operations/security.md)"
 
   - name: etcd
     rules:

@@ -29,7 +29,7 @@
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
 
-    <!-- docs/guides/libraries.md names these versions. -->
+    <!-- docs/guides/drop-in.md#libraries names these versions. -->
     <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>6.6.53.Final</version><scope>test</scope></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast-hibernate53</artifactId><version>5.2.0</version><scope>test</scope></dependency>
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast-spring</artifactId><version>${hazelcast.version}</version><scope>test</scope></dependency>

@@ -1,4 +1,4 @@
-# Management Center's client configuration for a secure grid (docs/operations/management-center.md).
+# Management Center's client configuration for a secure grid (docs/operations/monitoring.md#management-center).
 hazelcast-client:
   cluster-name: throughline
   network:

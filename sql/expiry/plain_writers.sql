@@ -1,4 +1,4 @@
--- Guards the table of a map with semantics: plain against programs from before it was plain (docs/operations/switching-to-plain.md).
+-- Guards the table of a map with semantics: plain against programs from before it was plain (docs/guides/drop-in.md#switching-a-map).
 -- It runs after lifetimes.sql, and in the same way.
 DO $$
 BEGIN

@@ -1,4 +1,4 @@
-"""One try to write the waiting puts, or the waiting removes, of a map with one commit (docs/internals/attempts.md).
+"""One try to write the waiting puts, or the waiting removes, of a map with one commit (docs/internals/write-path.md).
 
 Each row keeps its own deadline, id and verdict, so it is judged as if it had been sent alone. The one new rule is for several writes of
 a key, of which only the one that was made last is sent. The others' calls had begun by then and have not returned, so they count as

@@ -1,4 +1,4 @@
-"""The settings with which a Near Cache keeps the bounds of docs/guides/near-cache.md, and the label that declares them."""
+"""The settings with which a Near Cache keeps the bounds of docs/guides/clients.md#near-caches, and the label that declares them."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _LABEL = "throughline-near-cache:"
 def near_cache_options(maps: Iterable[str], **hazelcast_options: Any) -> dict[str, Any]:
     """Returns the given options of a HazelcastClient, with the supported Near Cache and its label added for each map.
 
-    This weakens the promise that every client reads the latest write (docs/guides/near-cache.md). If ``near_caches`` has settings for
+    This weakens the promise that every client reads the latest write (docs/guides/clients.md#near-caches). If ``near_caches`` has settings for
     a map already, its size and eviction settings stay, and so does a time to live under 5 s. Raises SettingsError for a pattern.
     """
     near_caches = dict(hazelcast_options.get("near_caches") or {})

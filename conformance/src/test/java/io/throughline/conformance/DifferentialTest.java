@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Sends the same random calls to a grid and to stock members without a store. See docs/internals/conformance.md. */
+/** Sends the same random calls to a grid and to stock members without a store. See docs/internals/proofs.md. */
 class DifferentialTest {
 
     /** These seeds reach every table of {@link Setup}. */

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the users of a secure grid on all of its shards (docs/operations/users.md). Every change can be repeated after a failure, which
+ * Changes the users of a secure grid on all of its shards (docs/operations/security.md). Every change can be repeated after a failure, which
  * is a {@link io.throughline.mapstore.StartRefusedException} with a message for the operator. Thread-safe.
  */
 public final class GridUsers {

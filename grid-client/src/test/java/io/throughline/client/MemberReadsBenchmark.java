@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Compares the resilient map's getAll with the stock client's, on the same members, which lack {@code gathered-hits}. The build does not
- * run it; docs/reference/performance.md has the command.
+ * run it; docs/internals/contributing.md has the command.
  */
 @ExtendWith(SharedShards.class)
 class MemberReadsBenchmark {

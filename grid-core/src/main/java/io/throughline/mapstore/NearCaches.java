@@ -9,7 +9,7 @@ import io.throughline.mapstore.internal.NearCacheRules;
  *
  * <p><b>This weakens the promise that every client reads the latest write.</b> The client still reads its own puts at once. It normally
  * sees the writes of others within milliseconds, and after at most 5 s if an invalidation is lost. <b>A get can be old even under a lock</b>,
- * so do not compute a new value from it. docs/guides/near-cache.md has the details.
+ * so do not compute a new value from it. docs/guides/clients.md#near-caches has the details.
  *
  * <pre>{@code
  * ClientConfig config = ClientConfig.load();

@@ -1,7 +1,7 @@
 package io.throughline.mapstore;
 
 /**
- * Whether a member has one of the changes that Throughline makes to Hazelcast. docs/guides/stock-member.md lists them all.
+ * Whether a member has one of the changes that Throughline makes to Hazelcast. docs/reference/patches.md lists them all.
  *
  * @param name such as {@code stacked-stores}
  * @param reason why the patch is not active; empty if it is

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * What Management Center asks for, asked by the stock client in the mode in which Management Center runs it, of each member
- * (docs/operations/management-center.md). Its image is not needed for that.
+ * (docs/operations/monitoring.md#management-center). Its image is not needed for that.
  */
 @ExtendWith(SharedGrid.Once.class)
 class ManagementCenterTest {

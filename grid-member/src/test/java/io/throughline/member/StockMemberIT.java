@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Hazelcast's own members, with the -all jar dropped in and docs/guides/stock-member.md followed. Nothing else is on their class path. */
+/** Hazelcast's own members, with the -all jar dropped in and docs/guides/embedded.md followed. Nothing else is on their class path. */
 @Tag("slow")
 class StockMemberIT {
 
@@ -189,7 +189,7 @@ class StockMemberIT {
         return config;
     }
 
-    /** What docs/guides/stock-member.md says. */
+    /** What docs/guides/embedded.md says. */
     private static void configure(GridFolder folder) throws IOException {
         Path hazelcastYaml = folder.configDirectory().resolve("hazelcast.yaml");
         Files.writeString(

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the members how often this client went past them, for their console (docs/operations/console.md): they don't hear of it otherwise. Says
+ * Tells the members how often this client went past them, for their console (docs/operations/monitoring.md#the-console): they don't hear of it otherwise. Says
  * nothing while there is nothing to say. Thread-safe.
  */
 final class FallbackReports implements Runnable {

@@ -27,7 +27,7 @@ import org.springframework.session.MapSession;
 import org.springframework.session.hazelcast.HazelcastIndexedSessionRepository;
 import org.springframework.util.FileSystemUtils;
 
-/** A client of grid-member.jar. At first, the member has only the jars and the packages that docs/guides/libraries.md asks for. */
+/** A client of grid-member.jar. At first, the member has only the jars and the packages that docs/guides/drop-in.md#libraries asks for. */
 final class ClientOfProcess implements Deployment {
 
     private static final List<Class<?>> ONE_CLASS_OF_EACH_JAR = List.of(

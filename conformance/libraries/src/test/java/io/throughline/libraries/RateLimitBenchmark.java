@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures Bucket4j on one bucket of a drop-in grid, with and without shared commits. The two grids take turns in this JVM. The build does
- * not run it; docs/reference/performance.md has the command and the results.
+ * not run it; docs/internals/contributing.md has the command.
  */
 class RateLimitBenchmark {
 

@@ -22,7 +22,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 import org.postgresql.copy.PGCopyOutputStream;
 
-/** Compares a move with a plain COPY pipe. The build does not run it. docs/reference/performance.md has the command. */
+/** Compares a move with a plain COPY pipe. The build does not run it. docs/internals/contributing.md has the command. */
 @ExtendWith(SharedShards.class)
 class MoveCost {
 

@@ -54,7 +54,7 @@ public final class GridFiles {
             # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
             whole-map-calls: stored
 
-            # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/management-center.md).
+            # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md#management-center).
             management-center-writes: false
 
             # semantics: cache    # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
@@ -68,7 +68,7 @@ public final class GridFiles {
 
     private static final String NEEDS_LOGIN = """
             # This grid uses TLS and logins, so this file alone is not enough. In Java, pass the loaded configuration to
-            # GridTls.login(config, authority, user, password) before you start the client (docs/guides/clients.md).
+            # GridTls.login(config, authority, user, password) before you start the client (docs/operations/security.md).
             # Put no password here: without that call, the client would send it unencrypted.
             #
             """;

@@ -251,7 +251,7 @@ public record GridConfig(
     public String missing(String map) {
         return whyLeftInMemory(map)
                 .map(reason -> "map '" + SettingsText.shown(map) + "' stays in memory, because " + reason
-                        + ". See docs/guides/map-settings.md for how to store it")
+                        + ". See docs/guides/drop-in.md#map-settings for how to store it")
                 .orElseGet(() -> MapDeclaration.missing(map, this));
     }
 

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which maps are written through although throughline.yaml does not name them (docs/guides/objects.md). Thread-safe. */
+/** Decides which maps are written through although throughline.yaml does not name them (docs/guides/clients.md). Thread-safe. */
 public final class MapPatterns {
 
     /** An entry of a B-tree index has room for about 2,700 bytes, and a key can take 2,048 of them. */

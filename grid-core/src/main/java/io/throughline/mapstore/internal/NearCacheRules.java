@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The settings with which a Near Cache keeps the bounds of docs/guides/near-cache.md, and the label by which a client declares them. */
+/** The settings with which a Near Cache keeps the bounds of docs/guides/clients.md#near-caches, and the label by which a client declares them. */
 public final class NearCacheRules {
 
     public static final int TTL_SECONDS = 5;

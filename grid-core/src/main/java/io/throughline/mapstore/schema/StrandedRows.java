@@ -84,7 +84,7 @@ record StrandedRows(List<String> refusals, List<String> warnings) {
         if (!moved.isEmpty()) {
             refusals.add(table.name() + " has rows of maps that " + config.file() + " now stores in another table,"
                     + " where they would seem empty: " + some(moved) + ". Undo that change, or move the rows"
-                    + " (docs/guides/objects.md, \"Changing the patterns\")");
+                    + " (docs/guides/clients.md, \"Changing the patterns\")");
         }
         if (!dropped.isEmpty()) {
             warnings.add(table.name() + " has rows of maps that " + config.file() + " no longer writes through: "
@@ -103,7 +103,7 @@ record StrandedRows(List<String> refusals, List<String> warnings) {
         }
         String unused = table + " has rows, but no map in " + config.file() + " uses it. ";
         String wayOut = " Declare the map by its name again, or move the rows and drop the schema"
-                + " (docs/guides/objects.md, \"Changing the patterns\")";
+                + " (docs/guides/clients.md, \"Changing the patterns\")";
         config.map(schema)
                 .filter(GridMapConfig::sharesTable)
                 .ifPresentOrElse(

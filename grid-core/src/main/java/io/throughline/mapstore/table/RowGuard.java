@@ -3,7 +3,7 @@ package io.throughline.mapstore.table;
 import java.util.List;
 
 /**
- * The conditions by which a row of {@code entries} takes each operation only once (docs/internals/attempts.md). They are the same for an attempt
+ * The conditions by which a row of {@code entries} takes each operation only once (docs/internals/write-path.md). They are the same for an attempt
  * through a member and for a client's direct write. They stand in the update branch of an upsert, where {@code excluded} is the new row
  * and {@code row} is the existing one.
  */

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 final class SecurityFindings {
 
     private static final String CHECK = "security";
-    private static final String GUIDE = " (docs/operations/securing.md)";
+    private static final String GUIDE = " (docs/operations/security.md)";
     private static final String OFF = "off";
     private static final String OPEN = "whoever reaches a member can read and change every map";
     private static final Pattern LOOPBACK =

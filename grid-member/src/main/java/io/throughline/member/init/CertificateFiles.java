@@ -49,7 +49,7 @@ public record CertificateFiles(Certificates files, Path authorityKey) {
                 : List.of(
                         kept,
                         "It does not name " + String.join(", ", lacking)
-                                + ", so clients that check host names may refuse it (docs/operations/securing.md).");
+                                + ", so clients that check host names may refuse it (docs/operations/security.md).");
     }
 
     /** Returns the hosts that the members' certificate does not name. */
@@ -153,7 +153,7 @@ public record CertificateFiles(Certificates files, Path authorityKey) {
         }
         if (authority.own().certificate().getNotAfter().toInstant().isBefore(Instant.now())) {
             throw new IllegalArgumentException(
-                    "the authority of " + authorityKey + " has expired. Replace it (docs/operations/securing.md)");
+                    "the authority of " + authorityKey + " has expired. Replace it (docs/operations/security.md)");
         }
         return authority;
     }

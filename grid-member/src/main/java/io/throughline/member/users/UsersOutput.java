@@ -39,7 +39,7 @@ final class UsersOutput {
             if (config.security() == null) {
                 say(
                         config.file()
-                                + " has no block security, so the members ask nobody for a login yet (docs/operations/securing.md).");
+                                + " has no block security, so the members ask nobody for a login yet (docs/operations/security.md).");
             }
             return command.applyAsInt(config);
         } catch (GridConfigException | StartRefusedException failure) {

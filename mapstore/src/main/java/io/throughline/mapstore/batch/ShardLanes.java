@@ -22,7 +22,7 @@ import java.util.function.Function;
  * A member's way to one shard: one write lane, a few load lanes, their side lanes, and the pool that they share with its writer. Nothing of it is shared
  * with another shard, so that one shard's trouble stays its own. Thread-safe.
  *
- * <p>One write lane, as two make smaller batches and so are slower (docs/internals/threads.md).
+ * <p>One write lane, as two make smaller batches and so are slower (docs/internals/write-path.md).
  */
 public final class ShardLanes implements AutoCloseable {
 

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * {@linkplain #divert diverts} it while its row is here. A row leaves only after its last answer has come, or after the duty to raise the
  * epoch has been noted, which the next batch of any lane then fulfils.
  *
- * <p>Thread-safe. The two threads start with the first setback. docs/internals/threads.md has the limits.
+ * <p>Thread-safe. The two threads start with the first setback. docs/internals/write-path.md has the limits.
  */
 final class SideLanes<T extends Pending> implements AutoCloseable {
 

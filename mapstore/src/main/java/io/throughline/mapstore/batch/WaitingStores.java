@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores that no thread has begun yet. Just before a lane gathers its next batch it begins them, on its own thread
- * ({@link StoreStack}; docs/internals/threads.md).
+ * ({@link StoreStack}; docs/internals/write-path.md).
  *
  * <p><b>Invariants.</b> (1) None stays here for long: a lane that hangs in a socket begins nothing, and a store's timeout runs
  * from its beginning. So what a lane has not begun when it is looked at for the second time gets threads of its own. (2) None is

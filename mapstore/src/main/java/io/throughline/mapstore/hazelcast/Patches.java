@@ -137,7 +137,7 @@ public final class Patches implements AutoCloseable {
             map.requiredPatches().forEach((patch, setting) -> {
                 throw new StartRefusedException(
                         map.setting() + " " + setting + " in " + config.file() + ", which needs the patch "
-                                + patch.key() + ", but " + reason + ". See docs/guides/stock-member.md");
+                                + patch.key() + ", but " + reason + ". See docs/reference/patches.md");
             });
         }
     }

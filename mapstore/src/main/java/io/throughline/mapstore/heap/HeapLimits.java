@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /**
- * How a member divides its heap. All limits are in bytes, and docs/operations/sizing.md lists the main ones.
+ * How a member divides its heap. All limits are in bytes, and docs/operations/members.md#sizing-the-heap lists the main ones.
  *
  * <p>The shares add up to more than is safe, because they are rarely all in use. When they are, the entries make room: the shards have
  * their rows.
@@ -15,13 +15,13 @@ import java.util.Locale;
  */
 public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
 
-    /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/operations/sizing.md). */
+    /** What Hazelcast's estimate of an entry lacks of the 240 bytes that were measured (docs/operations/members.md#sizing-the-heap). */
     private static final int UNCOUNTED_BYTES_OF_ENTRY = 100;
 
     /** The advice in each refusal of an answer for its size. */
     public static final String ASK_FOR_LESS = "Ask for fewer keys at a time";
 
-    /** What a map takes without its record stores (docs/operations/sizing.md). */
+    /** What a map takes without its record stores (docs/operations/members.md#sizing-the-heap). */
     public static final int BYTES_OF_MAP = 20 << 10;
 
     /** What a map takes in each partition where it has a record store, without the entries. */

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies the application's own settings to a member's maps, and logs what becomes of them (docs/guides/map-settings.md). Thread-safe. */
+/** Applies the application's own settings to a member's maps, and logs what becomes of them (docs/guides/drop-in.md#map-settings). Thread-safe. */
 final class ConfiguredMaps {
 
     private static final Logger log = LoggerFactory.getLogger(ConfiguredMaps.class);
@@ -59,7 +59,7 @@ final class ConfiguredMaps {
         if (!patches.install(Patch.MAP_SETTINGS, this::putInto) && MapAdditions.areMadeAtLookup(grid)) {
             throw new StartRefusedException(grid.file()
                     + " has a pattern or a map with semantics: plain, which needs the patch " + Patch.MAP_SETTINGS.key()
-                    + ", but " + patches.whyMissing(Patch.MAP_SETTINGS) + ". See docs/guides/stock-member.md");
+                    + ", but " + patches.whyMissing(Patch.MAP_SETTINGS) + ". See docs/reference/patches.md");
         }
     }
 
@@ -88,7 +88,7 @@ final class ConfiguredMaps {
     }
 
     void start(List<ShardPool> shards) {
-        log.info("The maps of this member (docs/guides/map-settings.md):");
+        log.info("The maps of this member (docs/guides/drop-in.md#map-settings):");
         MapReport.table(settings.ofStart(), grid).forEach(line -> log.info("{}", line));
         if (hasPlainMaps()) {
             member.repeat(this::compareLifetimes, Duration.ofSeconds(1));

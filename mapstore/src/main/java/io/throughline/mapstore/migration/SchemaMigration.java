@@ -246,7 +246,7 @@ public final class SchemaMigration {
                 "-- Flyway also records these scripts in each schema, and a new grid gets its rows in throughline.grid and"
                         + " throughline.shard_map.");
         if (config.security() != null) {
-            script.accept("-- The grid's users also get what they need in new schemas (docs/operations/users.md).");
+            script.accept("-- The grid's users also get what they need in new schemas (docs/operations/security.md).");
         }
         UserTables.Found tables = sessions.on(
                 shard.name(),

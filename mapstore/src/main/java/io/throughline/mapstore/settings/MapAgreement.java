@@ -133,7 +133,7 @@ public final class MapAgreement {
                 ? Optional.empty()
                 : Optional.of(
                         String.join(", ", maps)
-                                + ", so only a part of the keys would be stored. Give all members the same declarations, eviction policies and stores, or list such maps under excluded-maps on all members (docs/guides/map-settings.md)");
+                                + ", so only a part of the keys would be stored. Give all members the same declarations, eviction policies and stores, or list such maps under excluded-maps on all members (docs/guides/drop-in.md#map-settings)");
     }
 
     /** Describes each stored map to which a member with these attributes gives another lifetime. */

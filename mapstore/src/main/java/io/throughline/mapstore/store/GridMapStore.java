@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * one put when a partition moves, so everything here is idempotent. Thread-safe.
  *
  * <p>Because this is a post-processing store, Hazelcast keeps the object that the store has ended with. For an attempt, that is the plain
- * value from its envelope (docs/internals/attempts.md). For a user's table, it is the row that was read back.
+ * value from its envelope (docs/internals/write-path.md). For a user's table, it is the row that was read back.
  */
 public final class GridMapStore
         implements MapStore<Object, Object>,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Compares a map of {@code any} with {@code semantics: plain} and one without, in the same grid. The build does not run it;
- * docs/reference/performance.md has the command. {@code -Dkeys} sets the number of rows in each map.
+ * docs/internals/contributing.md has the command. {@code -Dkeys} sets the number of rows in each map.
  */
 @ExtendWith(SharedShards.class)
 class PlainMapBenchmark {

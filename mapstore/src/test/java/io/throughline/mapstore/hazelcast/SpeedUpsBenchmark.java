@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Measures what each speed-up brings. The build does not run it; docs/reference/performance.md has the command and the results.
+ * Measures what each speed-up brings. The build does not run it; docs/internals/contributing.md has the command.
  *
  * <p>Two grids run side by side in this JVM, one with the speed-up and one without. They take turns under the same load, so both meet the
  * same compiled code and the same noise. The grid with all speed-ups starts only once.

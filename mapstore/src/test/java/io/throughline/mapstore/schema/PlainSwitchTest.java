@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table becomes plain and goes back, as docs/operations/switching-to-plain.md describes it. */
+/** A table becomes plain and goes back, as docs/guides/drop-in.md#switching-a-map describes it. */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class PlainSwitchTest {

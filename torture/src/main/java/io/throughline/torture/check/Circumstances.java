@@ -6,7 +6,7 @@ import io.throughline.torture.history.Operation;
 import java.util.function.Predicate;
 
 /**
- * What happened beside the operations, as far as less is promised because of it (docs/internals/torture.md, "What is checked for whom").
+ * What happened beside the operations, as far as less is promised because of it (docs/internals/proofs.md, "What is checked for whom").
  * Where it isn't known, {@code true} is the safe answer: it finds less, and nothing that isn't there.
  *
  * @param staleness how far a read may be behind where the others allow it, ns, while all clocks are right

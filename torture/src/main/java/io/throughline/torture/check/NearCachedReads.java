@@ -5,7 +5,7 @@ import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
 
 /**
- * What docs/guides/near-cache.md promises. A copy is the answer to a get that was sent up to 5 s earlier, so a near-cached read is checked as a
+ * What docs/guides/clients.md#near-caches promises. A copy is the answer to a get that was sent up to 5 s earlier, so a near-cached read is checked as a
  * read that began that much earlier. A client's own write drops its copy.
  */
 final class NearCachedReads {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every interleaving within the bounds. {@code -Dthroughline.model.depth=2} and {@code 3} search larger ones
- * (docs/internals/model.md). The stories stand in this test's output.
+ * (docs/internals/proofs.md). The stories stand in this test's output.
  */
 @Tag("slow")
 class ModelTest {

@@ -35,7 +35,7 @@ final class Securing {
 
     private static final String AGAIN = "Then run this command again.";
     private static final String NEW_PASSWORD =
-            "If applications have had the members' database password, change it, because it opens every table (docs/operations/securing.md).";
+            "If applications have had the members' database password, change it, because it opens every table (docs/operations/security.md).";
 
     /** Members follow their file within about two seconds. Those of init may have a copy of it, and then never do. */
     private static final Duration FOLLOW_COPY = Duration.ofSeconds(6);

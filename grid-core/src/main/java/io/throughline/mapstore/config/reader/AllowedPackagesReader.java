@@ -27,6 +27,6 @@ final class AllowedPackagesReader {
                         .map(excess -> "is \"" + name + "\", which covers " + excess
                                 + ". A client could use such classes to run code on the members. Name only your own"
                                 + " packages, such as com.example.orders, and single classes of libraries that only hold"
-                                + " data. docs/guides/libraries.md says what each library needs"));
+                                + " data. docs/guides/drop-in.md#libraries says what each library needs"));
     }
 }

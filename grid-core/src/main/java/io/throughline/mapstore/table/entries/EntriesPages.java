@@ -19,7 +19,7 @@ record EntriesPages(EntriesLayout layout) implements Table.Pages, Table.Tombston
     /** This many pages are enough to tell how old the rows are, and are read in a moment. */
     private static final int PAGES_SAMPLED = 1_000;
 
-    /** What an entry takes in memory besides its key and value (docs/operations/sizing.md). */
+    /** What an entry takes in memory besides its key and value (docs/operations/members.md#sizing-the-heap). */
     private static final int ENTRY_OVERHEAD_BYTES = 240;
 
     @Override

@@ -230,7 +230,7 @@ final class QueuedCall {
         }
     }
 
-    /** The time to live counts from before the commit, because a fallback may have changed the row since (docs/internals/writers.md). */
+    /** The time to live counts from before the commit, because a fallback may have changed the row since (docs/internals/write-path.md). */
     private void restore(State state) {
         state.setNow(beforeCommit).setOldValue(input);
         state.setEntryOperator(processed);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>No time passes between the calls, so an entry that the first of them finds alive expires for none of them.
  *
  * <p>A resilient client's attempts join too. The row judges the last one, records the last few ids, and tells which deadlines it would have
- * accepted. The other attempts are judged by that in their turns (docs/internals/attempts.md).
+ * accepted. The other attempts are judged by that in their turns (docs/internals/write-path.md).
  *
  * <p>One thread uses a run at a time.
  */

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers writes without a backup that has fallen behind (docs/internals/writers.md).
+ * Answers writes without a backup that has fallen behind (docs/internals/write-path.md).
  *
  * <p><b>Invariant.</b> If a write returns before a member has it, that member serves no older copy as the key's owner. Hazelcast keeps this
  * by waiting for the backup timeout, after which the older copy has expired. Here the owner first records an excuse on the shards, and a

@@ -55,7 +55,7 @@ final class NearCacheWatch {
                     log.warn(
                             "The client {} at {} has a Near Cache for map {} whose settings this member cannot see."
                                     + " Without a time to live it can serve an old value for ever. Use the settings"
-                                    + " of docs/guides/near-cache.md, which include the label {}",
+                                    + " of docs/guides/clients.md#near-caches, which include the label {}",
                             client.getName(),
                             client.getSocketAddress(),
                             map,

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *       while nothing that is under way may write its key ({@link RefreshOperation}). So every put, removal, eviction and lock wins.
  *   <li>An entry's new time begins with the <em>read</em> that asked for it, which is before the load. So what SQL or a client has
  *       written to the shard is seen within one time to live, as before. And only members that hear a majority answer reads, so the sum
- *       by which a lost owner's memory has expired before it is replaced (docs/internals/writers.md, "Memory has a lease") is the same.
+ *       by which a lost owner's memory has expired before it is replaced (docs/internals/write-path.md, "Memory has a lease") is the same.
  *   <li>Rows come as for any load, which also looks at the member's own row as a writer: one that is fenced gets none. So the read was
  *       before the fence, and what it prolonged ends within one time to live of it, which is what {@code strict-lease} waits for.
  *   <li>Backups are told nothing of a row that is as it was: what they hold ends when it would have. Where it has changed they drop

@@ -149,7 +149,7 @@ public final class PatchStates {
                 .forEach((reason, lines) -> message.append("\nThese are missing, because " + reason + ":" + lines));
         throw new StartRefusedException(message
                 + "\nUse the open-source hazelcast-5.7.0.jar. To accept these faults instead, set the Hazelcast or system property "
-                + RUN_WITHOUT + "=" + String.join(",", names) + " (docs/guides/stock-member.md)");
+                + RUN_WITHOUT + "=" + String.join(",", names) + " (docs/reference/patches.md)");
     }
 
     /** A patch that is switched off stays so. */
@@ -179,7 +179,7 @@ public final class PatchStates {
     public synchronized void logAll() {
         logged = true;
         log.info(
-                "Active patches of Hazelcast (docs/guides/stock-member.md). Corrections: {}. Speed-ups: {}. Features: {}.",
+                "Active patches of Hazelcast (docs/reference/patches.md). Corrections: {}. Speed-ups: {}. Features: {}.",
                 names(Kind.CORRECTION, State.ACTIVE),
                 names(Kind.SPEED_UP, State.ACTIVE),
                 names(Kind.FEATURE, State.ACTIVE));

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Measures {@code IMap.iterator()}, in turns with one get for each key. The build does not run it. docs/reference/performance.md has the command. */
+/** Measures {@code IMap.iterator()}, in turns with one get for each key. The build does not run it. docs/internals/contributing.md has the command. */
 @ExtendWith(SharedShards.class)
 class IteratorCost {
 

@@ -26,7 +26,7 @@ import org.postgresql.PGConnection;
 
 /**
  * Measures a stock client's query that finds 10 of a million rows through an index, in turns with plain JDBC, which asks the two shards one
- * after the other. The build does not run it. docs/guides/whole-maps.md has the command.
+ * after the other. The build does not run it. docs/internals/contributing.md has the command.
  */
 @ExtendWith(SharedShards.class)
 class JsonQueryCost {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Compares a table whose key has two columns with a table that has the same rows and one key column. The build does not run it;
- * docs/reference/performance.md has the command.
+ * docs/internals/contributing.md has the command.
  */
 @ExtendWith(SharedShards.class)
 class CompositeKeysBenchmark {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Searches every interleaving of fallbacks that share commits (docs/internals/model.md). The traces are in this test's output. */
+/** Searches every interleaving of fallbacks that share commits (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
 class BatchModelTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Searches every interleaving of excuses and promotions (docs/internals/model.md). The traces are in this test's output. */
+/** Searches every interleaving of excuses and promotions (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
 class ExcuseModelTest {
 

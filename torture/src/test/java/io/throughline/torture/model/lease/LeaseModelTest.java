@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Searches every interleaving of the lease (docs/internals/model.md). The traces are in this test's output. */
+/** Searches every interleaving of the lease (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
 class LeaseModelTest {
 

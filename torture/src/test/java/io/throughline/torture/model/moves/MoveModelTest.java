@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Searches every interleaving of a move (docs/internals/model.md). The traces are in this test's output. */
+/** Searches every interleaving of a move (docs/internals/proofs.md). The traces are in this test's output. */
 @Tag("slow")
 class MoveModelTest {
 

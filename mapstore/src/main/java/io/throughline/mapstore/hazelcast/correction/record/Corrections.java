@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For a map with a store, Hazelcast 5.7.0 splits each operation into steps and runs the operations of one partition from a queue.
  * Its steps assume that nothing happens between them, and that memory holds the whole map. Neither is true here: entries expire and
- * locks are taken while a step waits for its shard, and owner and backups hold different keys. docs/internals/map-operations.md goes through
+ * locks are taken while a step waits for its shard, and owner and backups hold different keys. docs/internals/upgrading-hazelcast.md goes through
  * every operation. Gets and sets need no correction, and run Hazelcast's steps as they are.
  *
  * <p>Everything here runs on the partition thread.
@@ -127,7 +127,7 @@ final class Corrections {
     /**
      * Hazelcast's setTtl stores the value that is in memory, over anything that SQL or a fallback has written since. This one loads
      * the row and stores nothing. It must load, because only a value that has just been read or written may begin a new time to live
-     * (docs/internals/writers.md).
+     * (docs/internals/write-path.md).
      */
     private static IMapOpStep stepOfSetTtl(IMapOpStep step) {
         if (step == PutOpSteps.READ) {

@@ -398,7 +398,7 @@ public class GridRecordStore extends DefaultRecordStore {
 
     /**
      * Hazelcast passes these rows through {@code interceptPut}, although they are its results. It also counts their time to live from
-     * after the load, so a late answer would outlast the member's lease (docs/internals/writers.md). It does neither for a single load.
+     * after the load, so a late answer would outlast the member's lease (docs/internals/write-path.md). It does neither for a single load.
      */
     @Override
     public Map<Data, Object> putAndGetLoadedEntries(List keysAndLoaded, Address caller) {
