@@ -81,7 +81,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
 
-    <!-- Without it every CompletableFuture callback gets a thread of its own on two cores (docs/internals/write-path.md). -->
+    <!-- Without it every CompletableFuture callback gets a thread of its own on two cores. -->
     <jvm.forkjoin>-Djava.util.concurrent.ForkJoinPool.common.parallelism=4</jvm.forkjoin>
     <!-- These JVMs live for minutes and mostly wait: compiling well costs more than it brings. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>

@@ -21,7 +21,7 @@ whole-map-calls: stored
 # entry-ttl: memory               # row: when a put's time to live is over, the row expires too
 # semantics: cache                # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)
 
-# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md#management-center).
+# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md).
 management-center-writes: false
 
 # Logins, rights and TLS need a block named security, which --secure writes (docs/operations/security.md).

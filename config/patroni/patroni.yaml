@@ -50,7 +50,7 @@ bootstrap:
       use_slots: true
       use_pg_rewind: true
       parameters:
-        # The connections of all members and resilient clients must fit (docs/operations/postgresql.md).
+        # The connections of all members and resilient clients must fit (docs/operations/postgresql.md#sizing).
         max_connections: 200
         max_wal_senders: 10
         max_replication_slots: 10

@@ -46,7 +46,7 @@ hazelcast:
       # What someone else wrote to the shard directly is seen after this at the latest.
       time-to-live-seconds: 5
       max-idle-seconds: 0
-      # The cache is sized for the whole write footprint (see "sizing" in the README), so nothing is thrown out early.
+      # Hazelcast's own eviction is not needed: Throughline evicts entries early when the heap runs short (docs/operations/members.md).
       eviction:
         eviction-policy: NONE
       statistics-enabled: true
@@ -183,7 +183,7 @@ hazelcast:
     # A call that cannot skip a silent backup replica waits this long for it. The time must be at least one TTL.
     hazelcast.operation.backup.timeout.millis: 5000
     # An expired entry stays in memory until it is swept. As Hazelcast comes, a sweep takes 12 of 271 partitions every 5 s
-    # and a tenth of each: at 2,500 puts/s practically nothing was swept within 90 s (docs/operations/members.md#sizing-the-heap). This sweeps
+    # and a tenth of each: at 2,500 puts/s practically nothing was swept within 90 s. This sweeps
     # everything every second, for no more processor time.
     hazelcast.internal.map.expiration.task.period.seconds: 1
     hazelcast.internal.map.expiration.cleanup.percentage: 100

@@ -29,7 +29,7 @@ spec:
       max_wal_size: 4GB
       wal_compression: lz4
       # WAL for a standby that stays away must not fill the disk. One that has missed more can't follow any more, and is made
-      # anew by hand: kubectl cnpg destroy (docs/operations/postgresql.md).
+      # anew by hand: kubectl cnpg destroy (docs/operations/postgresql.md#replacing-a-server).
       max_slot_wal_keep_size: 6GB
   bootstrap:
     initdb:

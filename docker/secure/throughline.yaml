@@ -45,7 +45,7 @@ undeclared-maps: refuse
 # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
 whole-map-calls: stored
 
-# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md#management-center).
+# With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md).
 management-center-writes: false
 
 maps:

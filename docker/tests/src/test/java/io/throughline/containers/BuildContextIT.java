@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Maven ends at once if one is missing, and nobody builds from the sources but who follows the README. */
+/** Maven stops at once if one is missing, and only users build the image from the sources. */
 class BuildContextIT {
 
     private static final Path ROOT = Path.of("../..");

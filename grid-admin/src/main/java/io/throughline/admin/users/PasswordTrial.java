@@ -40,7 +40,7 @@ record PasswordTrial(GridConfig config, Credentials user, Consumer<String> fault
             faults.accept(
                     refuses
                             + ". That is a pooler with its own list of passwords, so an earlier password is still valid there."
-                            + " Put the new one into its auth_file and reload it, or use auth_query (docs/operations/postgresql.md#providers).");
+                            + " Put the new one into its auth_file and reload it, or use auth_query (docs/operations/postgresql.md#connection-poolers).");
         } else if (!"28P01".equals(failure.getSQLState())) {
             notes.accept(shard + ": the password could not be tried at " + host + " from this machine: "
                     + SqlReason.of(failure) + ".");

@@ -159,7 +159,7 @@ public final class UserCopy {
                     shard.name() + " was not added, because it cannot get the users: " + SqlReason.of(e) + ". "
                             + (wantsPlainPassword(e)
                                     ? byHand(users)
-                                    : "See docs/operations/security.md for what its administrator needs."),
+                                    : "See docs/operations/security.md#on-your-own-postgresql for what its administrator needs."),
                     e);
         }
         return notes;

@@ -274,7 +274,7 @@ public final class UserTransaction implements AutoCloseable {
     private String wayOut(SQLException failure) {
         return switch (String.valueOf(failure.getSQLState())) {
             case "42501" ->
-                " Use a role that has CREATEROLE and inherits the owners of the tables. Since PostgreSQL 16 it also needs ADMIN OPTION on the grid's roles (docs/operations/security.md).";
+                " Use a role that has CREATEROLE and inherits the owners of the tables. Since PostgreSQL 16 it also needs ADMIN OPTION on the grid's roles (docs/operations/security.md#on-your-own-postgresql).";
             case "42710" ->
                 " The grid needs that name for a group. Rename the role, or hand it over:"
                         + roles.groups().stream()

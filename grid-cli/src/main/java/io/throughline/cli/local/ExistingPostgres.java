@@ -180,7 +180,7 @@ public final class ExistingPostgres {
                     ExitCode.FAILED,
                     url + " shares " + roles + " with the database " + String.join(" and ", others)
                             + ", whose grid new passwords would lock out. Nothing was changed. If one database is a copy of the other,"
-                            + " see 'A copy on the same server' in docs/operations/postgresql.md#sharing-a-database.");
+                            + " see 'A copy on the same server' in docs/operations/postgresql.md.");
         }
         if (server.sessions() > 0) {
             throw new CommandFailed(

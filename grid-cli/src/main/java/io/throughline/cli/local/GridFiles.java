@@ -54,7 +54,7 @@ public final class GridFiles {
             # What size, queries, iterators and clear see: all rows (stored), or only the entries in memory (memory). With refuse they fail.
             whole-map-calls: stored
 
-            # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md#management-center).
+            # With true, Management Center may change rows, and its Clear Data deletes all rows of a map (docs/operations/monitoring.md).
             management-center-writes: false
 
             # semantics: cache    # plain: maps behave as if they had no store, so evict deletes (docs/guides/drop-in.md)

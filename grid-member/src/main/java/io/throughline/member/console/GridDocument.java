@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /console/grid.json}. Its fields are public: they are in docs/operations/monitoring.md#the-console and docs/public/console.txt, and are only added.
+ * {@code /console/grid.json}. Its fields are public: they are in docs/public/console.txt, and are only added.
  *
  * @param name the grid's
  * @param by address of the member that answers

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member tells of itself: its part of {@code /console/grid.json}, by the same names (docs/operations/monitoring.md#the-console). Other members read it, too,
+ * What a member tells of itself: its part of {@code /console/grid.json}, by the same names (docs/operations/monitoring.md#the-data). Other members read it, too,
  * those of later versions among them, so fields are only added.
  *
  * @param health URL at which this member answers for the whole grid

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a member did in the few seconds before {@code time}, in milliseconds since 1970 by its own clock. Its names are those of
- * {@code /console/grid.json} (docs/operations/monitoring.md#the-console).
+ * {@code /console/grid.json} (docs/operations/monitoring.md#the-data).
  *
  * @param puts a second, and so are gets, removes and rows
  * @param fromMemory share of the gets that no shard was asked for; null without any

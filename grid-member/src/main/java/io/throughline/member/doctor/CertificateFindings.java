@@ -59,6 +59,6 @@ final class CertificateFindings {
                 subject,
                 CHECK,
                 certificate + (expired ? " expired at " : " expires at ") + end
-                        + ", and from then on nobody can connect. Renew it (docs/operations/security.md)");
+                        + ", and from then on nobody can connect. Renew it (docs/operations/security.md#renew-a-certificate)");
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 /** Compares the clocks of members and servers with their median, because the clock of this machine may be the wrong one. */
 final class Clocks {
 
-    /** A difference up to this has no effect (docs/operations/postgresql.md). */
+    /** A difference up to this has no effect (docs/operations/members.md#clocks). */
     private static final long SAME_MILLIS = 1_000;
 
     private Clocks() {}

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Turns the figures that members report (docs/operations/monitoring.md#the-console) into findings. It does no input or output. */
+/** Turns the figures that members report (docs/operations/monitoring.md#the-data) into findings. It does no input or output. */
 final class MemberFindings {
 
     private static final Set<String> ANSWERING = Set.of("ready", "not-ready");

@@ -55,6 +55,6 @@ final class PatchFindings {
                 subject,
                 CHECK,
                 "it joined without Throughline's corrections of Hazelcast. Add the ThroughlineListener to its hazelcast.yaml"
-                        + " (docs/reference/patches.md), or upgrade it if it runs the first release");
+                        + " (docs/guides/embedded.md#a-stock-member), or upgrade it if it runs the first release");
     }
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fetches the figures of the whole grid, which every member serves (docs/operations/monitoring.md#the-console). Stateless. */
+/** Fetches the figures of the whole grid, which every member serves (docs/operations/monitoring.md#the-data). Stateless. */
 public final class GridFigures {
 
     private GridFigures() {}

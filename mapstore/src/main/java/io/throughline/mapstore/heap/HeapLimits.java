@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /**
- * How a member divides its heap. All limits are in bytes, and docs/operations/members.md#sizing-the-heap lists the main ones.
+ * How a member divides its heap. All limits are in bytes, and docs/operations/members.md#when-memory-is-short lists the main ones.
  *
  * <p>The shares add up to more than is safe, because they are rarely all in use. When they are, the entries make room: the shards have
  * their rows.
@@ -21,7 +21,7 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
     /** The advice in each refusal of an answer for its size. */
     public static final String ASK_FOR_LESS = "Ask for fewer keys at a time";
 
-    /** What a map takes without its record stores (docs/operations/members.md#sizing-the-heap). */
+    /** What a map takes without its record stores (docs/operations/members.md#many-maps). */
     public static final int BYTES_OF_MAP = 20 << 10;
 
     /** What a map takes in each partition where it has a record store, without the entries. */

@@ -30,7 +30,7 @@ import javax.sql.DataSource;
 public final class Publications {
 
     private static final String WAY_OUT = "Once the subscribers have that SQL, or if they need none, run"
-            + " 'grid-member migrate --subscribers-ready', './grid up --subscribers-ready' or './grid restart --subscribers-ready' (docs/operations/postgresql.md#sharing-a-database)";
+            + " 'grid-member migrate --subscribers-ready', './grid up --subscribers-ready' or './grid restart --subscribers-ready' (docs/operations/postgresql.md#logical-replication)";
 
     private static final String EXISTING = """
             SELECT unnest(ARRAY[relname::text, relname || '.' || attname])

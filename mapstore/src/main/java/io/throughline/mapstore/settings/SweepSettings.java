@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Whether expired entries leave memory as fast as new ones come. As Hazelcast 5.7 has it ({@code MapClearExpiredRecordsTask}), a
- * sweep comes every 5 s, and takes a tenth of each of a few partitions (docs/operations/members.md#sizing-the-heap).
+ * sweep comes every 5 s, and takes a tenth of each of a few partitions.
  */
 final class SweepSettings {
 

@@ -112,7 +112,7 @@ public final class GridMembers {
         return who
                 + "it runs without Throughline, or with an older version, and what was put into its partitions would be on no"
                 + " shard of grid " + grid
-                + ". Start it with this version's jar (docs/guides/embedded.md, docs/guides/embedded.md), as a"
+                + ". Start it with this version's jar (docs/guides/embedded.md), as a"
                 + " lite member, or use a client";
     }
 

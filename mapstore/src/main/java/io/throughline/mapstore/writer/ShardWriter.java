@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  * why fencing takes a majority and a fencer that is itself unfenced; what one UUID owed, done by the next one that a merge
  * gives ({@link WriterSession}).
  *
- * <p>Thread-safe. docs/internals/write-path.md has the timeline.
+ * <p>Thread-safe. docs/internals/write-path.md#writers-and-fencing has the timeline.
  */
 public final class ShardWriter {
 

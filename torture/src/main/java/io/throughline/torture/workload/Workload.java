@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * A kind of keys, what is done with them, and who does it. Who decides on a condition differs: plain clients and members by
  * what memory holds, the resilient maps in the shard. Each is sound among its own, and mixing them is not promised to be
- * (README, limits), so keys with conditions belong to one circle or the other.
+ * (docs/reference/limits.md), so keys with conditions belong to one circle or the other.
  */
 public enum Workload {
     CACHE_REGISTER("reg", Circle.CACHE, Turn.REGISTER),

@@ -1,4 +1,4 @@
-/** JMH on the hot pieces of a put: docs/internals/contributing.md has the command and what was seen. */
+/** JMH on the hot pieces of a put: docs/internals/contributing.md has the command. */
 @NullMarked
 package io.throughline.bench.micro;
 

@@ -11,7 +11,7 @@ final class Puts implements Operation {
 
     /**
      * Answers are booked by the thread that brings them: it takes a few microseconds, and a thread of its own for each
-     * would take more than the put (docs/operations/monitoring.md#load-testing).
+     * would take more than the put.
      */
     static final Executor AT_ONCE = Runnable::run;
 

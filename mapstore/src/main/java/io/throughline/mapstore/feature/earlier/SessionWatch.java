@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class SessionWatch implements MemberShard.Task {
 
     static final String WAY_OUT = "Stop or upgrade any such client, and wait " + Sightings.EVICTIONS_LAST.toMinutes()
-            + " minutes. Until then, use delete (docs/guides/drop-in.md#switching-a-map).";
+            + " minutes. Until then, use delete (CHANGELOG.md#earlier-clients-and-plain-maps).";
 
     private static final Logger log = LoggerFactory.getLogger(SessionWatch.class);
     private static final long EVERY_MILLIS = 5_000;

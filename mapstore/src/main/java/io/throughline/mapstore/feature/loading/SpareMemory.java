@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 record SpareMemory(MemberInternals member, BooleanSupplier evictsSoon, long bytes) {
 
-    /** The sum that sizes the cache (docs/operations/members.md#sizing-the-heap) leaves entries 60 % of the heap, a third of it for those that live. */
+    /** {@code ./grid size} leaves entries 60 % of the heap, a third of it for those that live. */
     private static final double SHARE_OF_HEAP = 0.6 / 3;
 
     static SpareMemory of(MemberInternals member, BooleanSupplier evictsSoon) {

@@ -127,7 +127,7 @@ final class Corrections {
     /**
      * Hazelcast's setTtl stores the value that is in memory, over anything that SQL or a fallback has written since. This one loads
      * the row and stores nothing. It must load, because only a value that has just been read or written may begin a new time to live
-     * (docs/internals/write-path.md).
+     * (docs/internals/write-path.md#memory-has-a-lease).
      */
     private static IMapOpStep stepOfSetTtl(IMapOpStep step) {
         if (step == PutOpSteps.READ) {
