@@ -15,7 +15,7 @@ FROM (VALUES ('default_transaction_isolation', 'read committed'), ('default_tran
              ('statement_timeout', '0'), ('lock_timeout', '0'), ('transaction_timeout', '0'),
              ('idle_in_transaction_session_timeout', '0'), ('idle_session_timeout', '0'),
              ('client_min_messages', 'warning'), ('exit_on_error', 'off'),
-             ('row_security', 'off'), ('gin_fuzzy_search_limit', '0'),
+             ('row_security', 'off'), ('gin_fuzzy_search_limit', '0'), ('enable_bitmapscan', 'on'),
              ('standard_conforming_strings', 'on'), ('array_nulls', 'on'), ('quote_all_identifiers', 'off'),
              ('extra_float_digits', '1'), ('bytea_output', 'hex'), ('DateStyle', 'ISO')) AS session (name, own)
 WHERE current_setting(name, true) IS NOT NULL;

@@ -24,6 +24,7 @@ public final class SessionSettings {
      *       end the session.
      *   <li>With row_security off, a statement that a policy would filter fails instead of missing rows in silence. A GIN index must
      *       not drop rows either.
+     *   <li>A write finds a key of several columns by an OR (SeveralColumns), for which the index needs a bitmap scan.
      *   <li>Backslashes in our SQL and nulls in array parameters must keep their meaning, and the catalog's text is compared with ours.
      *   <li>A row of a user's table must be the same document in every process, so floats are not rounded and bytes are not escaped.
      *       DateStyle keeps its order of day and month.
@@ -36,7 +37,7 @@ public final class SessionSettings {
                          ('statement_timeout', '0'), ('lock_timeout', '0'), ('transaction_timeout', '0'),
                          ('idle_in_transaction_session_timeout', '0'), ('idle_session_timeout', '0'),
                          ('client_min_messages', 'warning'), ('exit_on_error', 'off'),
-                         ('row_security', 'off'), ('gin_fuzzy_search_limit', '0'),
+                         ('row_security', 'off'), ('gin_fuzzy_search_limit', '0'), ('enable_bitmapscan', 'on'),
                          ('standard_conforming_strings', 'on'), ('array_nulls', 'on'), ('quote_all_identifiers', 'off'),
                          ('extra_float_digits', '1'), ('bytea_output', 'hex'), ('DateStyle', 'ISO')) AS session (name, own)
             WHERE current_setting(name, true) IS NOT NULL;
