@@ -51,6 +51,7 @@ import picocli.CommandLine.Spec;
             "  ./grid bench --peers throughline,kept --same-members --workloads zipf --keys 1000000 --heap 1g",
             "  ./grid bench --peers near,jdbc --same-members --workloads read-cached --in-flight 1",
             "  ./grid bench --value-size 16KiB --html bench.html",
+            "  ./grid bench --peers mapstore,throughline,resilient --workloads freeze --chart freeze.svg",
             "",
             "The exit code is 0 if all runs were measured and verified, and 1 if an acknowledged write is"
                     + " missing or stale. It is 6 if a peer's run failed or you stopped the benchmark; the results"
@@ -80,6 +81,9 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
             description = "Also write the results as a web page with plots. It is renewed after each workload.")
     private @Nullable Path html;
 
+    @Option(names = "--chart", paramLabel = "FILE", description = "Draw every put of the workload freeze, as SVG.")
+    private @Nullable Path chart;
+
     @Option(names = "--keep", description = "Keep the folder of --bench-dir.")
     private boolean keep;
 
@@ -96,7 +100,12 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
             return ExitCode.DONE.status();
         }
         Plan plan = options.plan();
+        if (chart != null && !plan.freezes()) {
+            throw new CommandFailed(
+                    ExitCode.USAGE, "--chart needs --workloads freeze. Use --html for other workloads.");
+        }
         begin(html);
+        begin(chart);
         return StopRequest.answeredBy(stop -> exitCode(measure(plan, stop)), "The comparison was interrupted.");
     }
 
@@ -162,6 +171,9 @@ public final class BenchCommand implements GridCommand, Callable<Integer> {
     private void writePage(ComparisonResult outcome) {
         if (html != null) {
             write(html, ComparisonHtml.of(outcome));
+        }
+        if (chart != null) {
+            write(chart, FreezeChart.of(outcome.plan().peers(), outcome.measurements()));
         }
     }
 

@@ -223,6 +223,20 @@ public final class BenchOptions {
             require(compared.contains(Peer.BASELINE), "--baseline needs baseline among the --peers");
             require(Files.isDirectory(baseline), "--baseline is a folder of jars, but " + baseline + " is no folder");
         }
+        if (workloads.contains(Workload.FREEZE.id())) {
+            require(
+                    wanted.size() == 1 && !sameMembers,
+                    "The workload freeze needs new members for each turn. Run it alone, and without --same-members");
+            for (Peer peer : compared) {
+                require(
+                        peer.grid() != Peer.Grid.NONE && peer != Peer.LOOK_ASIDE && peer != Peer.DIRECT,
+                        "The workload freeze needs puts that go to members. Leave " + peer.id() + " out of --peers");
+            }
+        } else {
+            wanted = wanted.stream()
+                    .filter(workload -> workload != Workload.FREEZE)
+                    .toList();
+        }
         String limit = finishIn;
         require(limit == null || sameMembers, "--finish-in needs --same-members");
         return new Plan(
@@ -231,7 +245,9 @@ public final class BenchOptions {
                 inFlight.stream().distinct().toList(),
                 rounds,
                 duration("--warm-up", warmUp),
-                Duration.ofMillis(Math.round(seconds * 1e3)),
+                wanted.contains(Workload.FREEZE)
+                        ? Duration.ofSeconds(Freeze.STEP_SECONDS)
+                        : Duration.ofMillis(Math.round(seconds * 1e3)),
                 shards,
                 partitions,
                 keyCount,

@@ -139,7 +139,7 @@ public final class Comparison {
         Members members = grids.get(peer.host());
         if (members == null) {
             cores.giveTo(List.of());
-            members = Members.start(peer.host(), place);
+            members = Members.start(peer.host(), place, plan.freezes());
             grids.put(peer.host(), members);
         }
         if (peer.hasOwnDatabase()) {

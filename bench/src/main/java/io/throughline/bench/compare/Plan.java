@@ -109,6 +109,11 @@ public record Plan(
                         .toList();
     }
 
+    /** Whether a member is frozen. That workload is then the only one. */
+    boolean freezes() {
+        return workloads.contains(Workload.FREEZE);
+    }
+
     /** Returns how often a load generator is started, and its rows are checked. */
     public int turns() {
         return (sameMembers ? 1 : rounds) * peers.size();

@@ -46,6 +46,11 @@ record RunningPeer(Peer peer, LoaderProcess loader, Metered metered, List<Proces
         }
     }
 
+    /** Returns the member that joined last. The load generator follows it in the list. */
+    ProcessIdentity youngestMember() {
+        return processes.get(processes.size() - 2);
+    }
+
     boolean isAlive() {
         return processes.stream().allMatch(ProcessIdentity::isAlive);
     }

@@ -102,9 +102,9 @@ final class Turn {
         if (peer == Peer.KEPT && workload == Workload.ZIPF && warmUp.spent().isZero()) {
             loader.fill(plan.zipfRate());
         }
-        if (workload == Workload.PUT || workload == Workload.MIXED) {
+        if (workload == Workload.PUT || workload == Workload.MIXED || workload == Workload.FREEZE) {
             // Few callers make many batches, so the code that runs once for each batch is compiled sooner.
-            load(order(workload, FEW, millis));
+            load(order(workload.open() ? Workload.PUT : workload, FEW, millis));
         }
         List<Integer> callers = plan.callers(workload);
         Compiling used = Compiling.NONE;
@@ -150,7 +150,7 @@ final class Turn {
         }
         StepOrder order = order(workload, inFlight, millis);
         Meter before = meters.begin(metered);
-        StepReport report = load(order);
+        StepReport report = workload == Workload.FREEZE ? Freeze.run(running, order) : load(order);
         Meter cost = meters.end(metered).since(before);
         Measurement measurement = new Measurement(
                 round, peer, workload, inFlight, report, cost, warmUp(workload).spent());
@@ -198,6 +198,7 @@ final class Turn {
                         plan.zipfRate() * Workload.ZIPF_PUTS,
                         plan.zipfRate() * (1 - Workload.ZIPF_PUTS),
                         millis);
+            case FREEZE -> StepOrder.open(workload, Freeze.PUTS_PER_SECOND, 0, millis);
             case OPEN_80 -> StepOrder.open(workload, OPEN_SHARE * most(), 0, millis);
             case PUT,
                     PUT_ZIPF,

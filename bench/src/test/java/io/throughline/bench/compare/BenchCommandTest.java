@@ -76,6 +76,25 @@ final class BenchCommandTest {
     }
 
     @Test
+    void the_chart_shows_puts_that_have_waited_for_a_frozen_member() throws IOException {
+        assertThat(temp.toFile().setExecutable(true, false)).isTrue();
+        Path chart = temp.resolve("freeze.svg");
+
+        int exitCode = bench(
+                "--peers=mapstore",
+                "--workloads=freeze",
+                "--rounds=1",
+                "--warm-up=1s",
+                "--keys=5000",
+                "--shards=1",
+                "--chart=" + chart,
+                "--bench-dir=" + temp.resolve("bench"));
+
+        assertThat(exitCode).as(err + out.toString()).isZero();
+        assertThat(Files.readString(chart)).containsPattern("While frozen: median [0-9.]+ s");
+    }
+
+    @Test
     void text_objects_tables_a_near_cache_and_jdbc_take_turns_on_the_same_members() {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 
@@ -193,6 +212,9 @@ final class BenchCommandTest {
             --peers=baseline --baseline=nowhere           | nowhere is no folder
             --finish-in=5m                                | needs --same-members
             --workloads=put-all-1000 --keys=3000          | at least 4000 for put-all-1000
+            --workloads=freeze,put                        | Run it alone
+            --workloads=freeze --peers=jdbc               | Leave jdbc out
+            --chart=freeze.svg                            | --chart needs --workloads freeze
             --zipf-rate=0                                 | --zipf-rate is 20 to
             --keys=100                                    | --keys is at least twice --in-flight
             """)

@@ -34,7 +34,7 @@ final class ComparisonResultTest {
             Duration.ofSeconds(100));
 
     private static Measurement measured(int round, Peer peer, long operations) {
-        StepReport report = new StepReport(operations, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 0, 0);
+        StepReport report = new StepReport(operations, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 0, 0, List.of());
         return new Measurement(round, peer, Workload.PUT, 64, report, cost(0), Duration.ZERO);
     }
 
@@ -43,8 +43,27 @@ final class ComparisonResultTest {
     }
 
     private static Measurement atRate(int round, Peer peer, double p99) {
-        StepReport report = new StepReport(5000, 2, 1, p99, 3, 4, 0, 0, 0, "", 0, 0, 0);
+        StepReport report = new StepReport(5000, 2, 1, p99, 3, 4, 0, 0, 0, "", 0, 0, 0, List.of());
         return new Measurement(round, peer, Workload.OPEN, 0, report, cost(0), Duration.ZERO);
+    }
+
+    @Test
+    void the_chart_of_a_freeze_sums_up_only_the_frozen_time_and_hides_no_failure() {
+        List<StepReport.Put> puts = List.of(
+                new StepReport.Put(1, 9_000, false),
+                new StepReport.Put(6, 10, false),
+                new StepReport.Put(7, 100, false),
+                new StepReport.Put(10, 1_000, true),
+                new StepReport.Put(14, 9_000, false));
+        StepReport report = new StepReport(4, 20, 1, 2, 3, 4, 0, 0, 1, "why", 0, 0, 2, puts);
+
+        String chart = FreezeChart.of(
+                List.of(Peer.THROUGHLINE, Peer.RESILIENT),
+                List.of(new Measurement(0, Peer.THROUGHLINE, Workload.FREEZE, 0, report, cost(0), Duration.ZERO)));
+
+        assertThat(chart)
+                .containsSubsequence(
+                        "median 100 ms, slowest 1.0 s", "3 of 7 puts failed", "d='M130 131h0'", "was not measured");
     }
 
     @Test
@@ -162,7 +181,7 @@ final class ComparisonResultTest {
 
     @Test
     void an_empty_read_is_named() {
-        StepReport report = new StepReport(10, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 3, 0);
+        StepReport report = new StepReport(10, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 3, 0, List.of());
         Measurement empty = new Measurement(1, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0), Duration.ZERO);
 
         assertThat(outcome(List.of(empty)).proven()).isFalse();

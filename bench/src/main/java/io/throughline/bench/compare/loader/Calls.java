@@ -8,8 +8,11 @@ import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.ledger.Verdict;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -47,6 +50,8 @@ final class Calls {
     private final LongAdder wrongReads = new LongAdder();
     private final LongAdder emptyReads = new LongAdder();
     private final AtomicReference<@Nullable String> firstFailure = new AtomicReference<>();
+    private final Queue<StepReport.Put> puts = new ConcurrentLinkedQueue<>();
+    private final long beginNanos = System.nanoTime();
 
     Calls(Workload workload, KeyNames names, StampedValues values, KeyLedger ledger, Keys keys) {
         this.workload = workload;
@@ -63,7 +68,7 @@ final class Calls {
         return switch (workload) {
             case COUNTER -> INCREMENT;
             case PUT_ZIPF -> putZipf();
-            case PUT, PUT_SLOW_SHARD, PUT_1MS, PUT_5MS, OPEN, OPEN_80, ZIPF -> put();
+            case PUT, PUT_SLOW_SHARD, PUT_1MS, PUT_5MS, OPEN, OPEN_80, ZIPF, FREEZE -> put();
             case PUT_HOT -> ThreadLocalRandom.current().nextBoolean() ? putHot(0) : put();
             case MIXED -> ThreadLocalRandom.current().nextBoolean() ? put() : getRecent();
             case READ_CACHED -> get(keys.hot());
@@ -193,6 +198,10 @@ final class Calls {
     }
 
     void answered(Call call, @Nullable Object answer, @Nullable Throwable failure, long sinceNanos) {
+        if (workload == Workload.FREEZE) {
+            puts.add(new StepReport.Put(
+                    (sinceNanos - beginNanos) / 1e9, (System.nanoTime() - sinceNanos) / 1e6, failure != null));
+        }
         if (failure == null) {
             succeeded(call, answer, sinceNanos);
         } else {
@@ -249,6 +258,7 @@ final class Calls {
                 failure == null ? "" : failure,
                 wrongReads.sum(),
                 emptyReads.sum(),
-                neverStarted);
+                neverStarted,
+                List.copyOf(puts));
     }
 }

@@ -22,7 +22,7 @@ interface Sending {
                                 },
                                 Runnable::run);
             } catch (RuntimeException notSent) {
-                calls.failed(call, notSent);
+                calls.answered(call, null, notSent, sinceNanos);
                 answered.run();
             }
         };

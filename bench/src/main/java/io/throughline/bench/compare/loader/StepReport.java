@@ -1,5 +1,7 @@
 package io.throughline.bench.compare.loader;
 
+import java.util.List;
+
 /**
  * What a step came to. Latencies in milliseconds: of the writes, or of the reads where there is nothing else; of the reads
  * beside writes, readsP50 and readsP99.
@@ -12,6 +14,7 @@ package io.throughline.bench.compare.loader;
  * @param wrongReads gets that returned less than what was acknowledged when they began
  * @param emptyReads gets that found nothing though every key was there
  * @param neverStarted operations that were due at the end and had to wait for others until then
+ * @param puts every answered put of {@link Workload#FREEZE}; empty for other workloads
  */
 public record StepReport(
         long operations,
@@ -26,7 +29,16 @@ public record StepReport(
         String firstFailure,
         long wrongReads,
         long emptyReads,
-        long neverStarted) {
+        long neverStarted,
+        List<Put> puts) {
+
+    /**
+     * One put that has succeeded or failed.
+     *
+     * @param second when it was due, counted from the beginning of the step
+     * @param millis how long its caller waited from then on
+     */
+    public record Put(double second, double millis, boolean failed) {}
 
     public double perSecond() {
         return operations / seconds;

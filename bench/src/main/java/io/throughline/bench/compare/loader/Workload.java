@@ -24,7 +24,8 @@ public enum Workload {
     PUT_5MS("puts while all shards delay each flush of their WAL, which concurrent commits share, by 5 ms"),
     OPEN("2,500 puts and 2,500 gets a second, whatever becomes of them; latency from when they are due"),
     OPEN_80("puts at 80 % of the most that this peer did in this round's puts; latency from when they are due"),
-    ZIPF("95 % gets and 5 % puts at --zipf-rate, of Zipf-distributed keys (0.99); latency from when they are due");
+    ZIPF("95 % gets and 5 % puts at --zipf-rate, of Zipf-distributed keys (0.99); latency from when they are due"),
+    FREEZE("200 puts a second for 20 s, with one member frozen for 8 s of them; it needs a run of its own");
 
     /** The share of puts among the calls of {@link #ZIPF}. */
     public static final double ZIPF_PUTS = 0.05;
@@ -54,7 +55,7 @@ public enum Workload {
 
     /** Whether operations are due at a rate of their own; the others are made by callers that wait for each answer. */
     public boolean open() {
-        return this == OPEN || this == OPEN_80 || this == ZIPF;
+        return this == OPEN || this == OPEN_80 || this == ZIPF || this == FREEZE;
     }
 
     /** Whether commits are delayed on at least one shard. */

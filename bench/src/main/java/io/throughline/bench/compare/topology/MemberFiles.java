@@ -25,12 +25,17 @@ final class MemberFiles {
 
     private MemberFiles() {}
 
-    /** Returns the shipped hazelcast.yaml, but with a failure detection that bears the pauses between turns. */
+    /** Returns the shipped hazelcast.yaml for this number of partitions. */
     static String hazelcastYaml(List<String> members, Path throughlineYaml, int partitions) {
-        long silence = Peer.LONGEST_PAUSE.toSeconds();
         return PER_PARTITION
-                        .matcher(HazelcastYaml.forMembers(members, throughlineYaml))
-                        .replaceAll("$1" + partitions)
+                .matcher(HazelcastYaml.forMembers(members, throughlineYaml))
+                .replaceAll("$1" + partitions);
+    }
+
+    /** Gives a hazelcast.yaml a failure detection that bears the pauses between turns. */
+    static String bearingPauses(String hazelcastYaml) {
+        long silence = Peer.LONGEST_PAUSE.toSeconds();
+        return hazelcastYaml
                         .replaceFirst("(resolution\\.heartbeat\\.count: )\\d+", "$1" + 0)
                         .replaceFirst(
                                 "( +hazelcast\\.)(max\\.no\\.heartbeat\\.seconds: )\\d+",

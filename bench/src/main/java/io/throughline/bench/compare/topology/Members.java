@@ -42,9 +42,10 @@ public final class Members implements AutoCloseable {
     }
 
     /** Returns when all have joined; none are started for a peer without a grid. */
-    public static Members start(Peer peer, Place shared) throws IOException, SQLException {
+    public static Members start(Peer peer, Place shared, boolean detectsFailures) throws IOException, SQLException {
         Place place = peer == Peer.THROUGHLINE ? shared : shared.onOtherPorts();
-        Members members = new Members(place.shards().configFor(peer, place.addresses()), place.addresses());
+        Members members =
+                new Members(place.shards().configFor(peer, place.addresses(), detectsFailures), place.addresses());
         try {
             switch (peer.grid()) {
                 case NONE -> {}

@@ -93,14 +93,16 @@ public final class SharedShards implements AutoCloseable {
     }
 
     /** Writes the configuration of a peer's members, creates its database if it has its own, and returns the folder. */
-    Path configFor(Peer peer, List<String> members) throws IOException, SQLException {
+    Path configFor(Peer peer, List<String> members, boolean detectsFailures) throws IOException, SQLException {
         Path folder = Files.createDirectories(directory.path().resolve("config-" + peer.id()));
         Path yaml = Files.writeString(
                 folder.resolve("throughline.yaml"),
                 peer.hasOwnDatabase()
                         ? MemberFiles.inOwnDatabase(peer, settings)
                         : Files.readString(throughlineYaml()));
-        Files.writeString(folder.resolve("hazelcast.yaml"), MemberFiles.hazelcastYaml(members, yaml, partitions()));
+        String shipped = MemberFiles.hazelcastYaml(members, yaml, partitions());
+        Files.writeString(
+                folder.resolve("hazelcast.yaml"), detectsFailures ? shipped : MemberFiles.bearingPauses(shipped));
         if (peer.hasOwnDatabase()) {
             for (Shard shard : shards.shards()) {
                 try (Connection connection = shards.connect(shard.primary());

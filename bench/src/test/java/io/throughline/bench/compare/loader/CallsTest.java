@@ -336,7 +336,8 @@ final class CallsTest {
     @Test
     void what_a_load_generator_says_is_read_as_it_was_meant() throws IOException {
         ObjectMapper json = new ObjectMapper();
-        StepReport report = new StepReport(1, 2.5, 3, 4, 5, 6, 7, 8, 9, "why", 10, 11, 12);
+        StepReport report = new StepReport(
+                1, 2.5, 3, 4, 5, 6, 7, 8, 9, "why", 10, 11, 12, List.of(new StepReport.Put(13, 14, true)));
         StepOrder order = StepOrder.open(Workload.OPEN_80, 1000, 0, 5000);
         ProofReport proof = new ProofReport(1, 2, 3, List.of("lost"), List.of("down"));
 
