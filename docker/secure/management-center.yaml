@@ -1,4 +1,4 @@
-# Management Center's client configuration for a secure grid (docs/operations/monitoring.md#management-center).
+# Management Center's client configuration for a secure grid (docs/operations/security.md#management-center).
 hazelcast-client:
   cluster-name: throughline
   network:

@@ -344,14 +344,18 @@ class AuditTest {
             List<CompletableFuture<Void>> load = new ArrayList<>();
             for (int thread = 0; thread < 4; thread++) {
                 int number = thread;
-                load.add(CompletableFuture.runAsync(() -> write(shards.map("kv", String.class), number, stop, written)));
+                load.add(
+                        CompletableFuture.runAsync(() -> write(shards.map("kv", String.class), number, stop, written)));
             }
 
-            // An audit can be over before it has met a write. It is repeated until then, and none may find a difference.
+            // An audit can be over before it has met a write. It is repeated until then, and none may find a
+            // difference.
             await().atMost(Duration.ofMinutes(3))
                     .pollInSameThread()
                     .until(
-                            () -> remote.grid("audit", "--json").expect(ExitCode.DONE).json(),
+                            () -> remote.grid("audit", "--json")
+                                    .expect(ExitCode.DONE)
+                                    .json(),
                             report -> report.path("passing").asInt() > 0 && written.get() > 200);
 
             stop.set(true);

@@ -86,8 +86,7 @@ public final class LoadOptions {
             names = "--map",
             paramLabel = "MAP",
             defaultValue = "kv",
-            description =
-                    "The name of the map. It may have any key-format and value-format. Default: ${DEFAULT-VALUE}")
+            description = "The name of the map. It may have any key-format and value-format. Default: ${DEFAULT-VALUE}")
     private String map = "kv";
 
     @Option(

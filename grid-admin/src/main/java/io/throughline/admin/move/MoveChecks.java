@@ -98,8 +98,9 @@ final class MoveChecks {
         }
         long apart = clocksApart(source, receiver);
         if (apart > SAME_CLOCK_MILLIS) {
-            reasons.add("Their clocks differ by " + apart
-                    + " ms, and a move does not adjust expiry times or the deadlines of writes. Synchronize the clocks.");
+            reasons.add(
+                    "Their clocks differ by " + apart
+                            + " ms, and a move does not adjust expiry times or the deadlines of writes. Synchronize the clocks.");
         }
         return reasons;
     }

@@ -128,8 +128,8 @@ public final class Events {
                 add(
                         "moved",
                         "partitions",
-                        state.getCompletedMigrations() + " partition replicas migrated in " + state.getTotalElapsedTime()
-                                + " ms");
+                        state.getCompletedMigrations() + " partition replicas migrated in "
+                                + state.getTotalElapsedTime() + " ms");
             }
         }
 

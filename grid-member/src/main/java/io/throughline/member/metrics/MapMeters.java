@@ -46,12 +46,27 @@ public final class MapMeters implements MeterBinder {
                     "throughline.map.puts",
                     "puts and sets of clients that this member answered",
                     stats -> stats.getPutOperationCount() + stats.getSetOperationCount());
-            counter("throughline.map.removes", "removes and deletes of clients that this member answered", LocalMapStats::getRemoveOperationCount);
+            counter(
+                    "throughline.map.removes",
+                    "removes and deletes of clients that this member answered",
+                    LocalMapStats::getRemoveOperationCount);
             counter("throughline.map.expirations", "entries that expired", LocalMapStats::getExpirationCount);
-            gauge("throughline.map.entries.owned", "entries of partitions that this member owns", LocalMapStats::getOwnedEntryCount);
-            gauge("throughline.map.entries.backup", "backup replicas that this member holds", LocalMapStats::getBackupEntryCount);
-            gauge("throughline.map.memory.owned.bytes", "heap of the owned entries", LocalMapStats::getOwnedEntryMemoryCost);
-            gauge("throughline.map.memory.backup.bytes", "heap of the backup replicas", LocalMapStats::getBackupEntryMemoryCost);
+            gauge(
+                    "throughline.map.entries.owned",
+                    "entries of partitions that this member owns",
+                    LocalMapStats::getOwnedEntryCount);
+            gauge(
+                    "throughline.map.entries.backup",
+                    "backup replicas that this member holds",
+                    LocalMapStats::getBackupEntryCount);
+            gauge(
+                    "throughline.map.memory.owned.bytes",
+                    "heap of the owned entries",
+                    LocalMapStats::getOwnedEntryMemoryCost);
+            gauge(
+                    "throughline.map.memory.backup.bytes",
+                    "heap of the backup replicas",
+                    LocalMapStats::getBackupEntryMemoryCost);
             gauge("throughline.map.hits", "hits of the owned entries that are in memory now", LocalMapStats::getHits);
             gauge("throughline.map.locked", "owned entries that are locked", LocalMapStats::getLockedEntryCount);
         }

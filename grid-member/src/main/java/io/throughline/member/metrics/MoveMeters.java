@@ -20,8 +20,16 @@ public record MoveMeters(RoutesSource routes) implements MeterBinder {
                 "throughline.move.partitions",
                 "partitions that are moving between shards",
                 move -> move.partitions().size());
-        gauge(registry, "throughline.move.rows.done", "rows that the move's current phase has handled", MoveState::rowsDone);
-        gauge(registry, "throughline.move.rows.expected", "rows that the move is expected to have", MoveState::rowsExpected);
+        gauge(
+                registry,
+                "throughline.move.rows.done",
+                "rows that the move's current phase has handled",
+                MoveState::rowsDone);
+        gauge(
+                registry,
+                "throughline.move.rows.expected",
+                "rows that the move is expected to have",
+                MoveState::rowsExpected);
         gauge(
                 registry,
                 "throughline.move.silence.seconds",

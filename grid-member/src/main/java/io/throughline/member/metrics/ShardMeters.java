@@ -44,11 +44,23 @@ public final class ShardMeters {
                 "1 if the shard takes writes although something is wrong",
                 of(health -> health.writable() && !health.reason().isEmpty() ? 1 : 0));
         gauge("throughline.shard.writable", "1 if the shard takes writes", of(health -> health.writable() ? 1 : 0));
-        gauge("throughline.shard.standbys.streaming", "physical standbys that receive WAL", of(ShardHealth::streamingStandbys));
-        gauge("throughline.shard.standbys.synchronous", "standbys that may acknowledge a commit", of(ShardHealth::synchronousStandbys));
+        gauge(
+                "throughline.shard.standbys.streaming",
+                "physical standbys that receive WAL",
+                of(ShardHealth::streamingStandbys));
+        gauge(
+                "throughline.shard.standbys.synchronous",
+                "standbys that may acknowledge a commit",
+                of(ShardHealth::synchronousStandbys));
         gauge("throughline.shard.partitions", "partitions whose rows the shard has", partitions);
-        gauge("throughline.shard.archive.off", "1 if the shard archives no WAL", shard -> is(State.OFF, archives.apply(shard)));
-        gauge("throughline.shard.archive.failing", "1 if archiving fails", shard -> is(State.FAILING, archives.apply(shard)));
+        gauge(
+                "throughline.shard.archive.off",
+                "1 if the shard archives no WAL",
+                shard -> is(State.OFF, archives.apply(shard)));
+        gauge(
+                "throughline.shard.archive.failing",
+                "1 if archiving fails",
+                shard -> is(State.FAILING, archives.apply(shard)));
         gauge("throughline.shard.archive.last.timestamp.seconds", "when the last WAL file was archived", shard -> {
             Instant at = archives.apply(shard).lastAt();
             return at == null ? Double.NaN : at.getEpochSecond();
@@ -72,11 +84,7 @@ public final class ShardMeters {
     }
 
     private void gauge(String name, String what, ToDoubleFunction<String> value) {
-        gauges.put(
-                MultiGauge.builder(name)
-                        .description(what)
-                        .register(registry),
-                value);
+        gauges.put(MultiGauge.builder(name).description(what).register(registry), value);
     }
 
     private ToDoubleFunction<String> of(ToDoubleFunction<ShardHealth> value) {

@@ -135,7 +135,9 @@ final class MemberHealth implements AutoCloseable {
                 PartitionSafety.of(hazelcast)::isSafe,
                 isSafe -> List.of(Check.of(
                                 "partitions",
-                                isSafe ? "" : "backup replicas are missing or not yet in sync, or partitions are migrating")
+                                isSafe
+                                        ? ""
+                                        : "backup replicas are missing or not yet in sync, or partitions are migrating")
                         .with(Map.of(
                                 "members", hazelcast.getCluster().getMembers().size()))),
                 System::nanoTime);

@@ -37,9 +37,8 @@ final class ChangeOptions {
     @Option(
             names = "--postgres-password-file",
             paramLabel = "FILE",
-            description =
-                    "A file with that role's password, or one for each shard if you repeat the option. Default:"
-                            + " PGPASSWORD. Servers that './grid up' runs need neither.")
+            description = "A file with that role's password, or one for each shard if you repeat the option. Default:"
+                    + " PGPASSWORD. Servers that './grid up' runs need neither.")
     private List<Path> passwordFiles = List.of();
 
     private final UsersSite site;

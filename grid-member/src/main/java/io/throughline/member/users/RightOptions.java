@@ -25,8 +25,7 @@ final class RightOptions {
     @Option(
             names = "--process",
             paramLabel = "MAP",
-            description =
-                    "Write to this map, and run entry processors on all maps that the user may write to.")
+            description = "Write to this map, and run entry processors on all maps that the user may write to.")
     private List<String> process = List.of();
 
     @Option(names = "--monitor", description = "See the members' health, metrics and console.")

@@ -27,7 +27,9 @@ final class BatchFailures {
 
     /** Why a batch that reached the shard did nothing, and is sent again. */
     static SQLException epochRaised() {
-        return new SQLException("this member's pending writes were cancelled, because partitions migrated or an answer was lost", "25T02");
+        return new SQLException(
+                "this member's pending writes were cancelled, because partitions migrated or an answer was lost",
+                "25T02");
     }
 
     /**

@@ -174,7 +174,8 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
                     Thread.sleep(BETWEEN_SLOW_ROWS_MILLIS);
                 }
             } catch (InterruptedException | RuntimeException | Error fault) {
-                log.error("a queue for the slow or failing rows of {} goes on after an unexpected failure", name, fault);
+                log.error(
+                        "a queue for the slow or failing rows of {} goes on after an unexpected failure", name, fault);
             }
         }
     }

@@ -109,7 +109,8 @@ public final class MapReport {
         note.accept(
                 declaration.isSerialized() && entry.getCacheDeserializedValues() == CacheDeserializedValues.ALWAYS,
                 "Deserialized values are not cached.");
-        note.accept(entry.isReadBackupData(), "A backup replica may answer with an old value, and has only recent writes.");
+        note.accept(
+                entry.isReadBackupData(), "A backup replica may answer with an old value, and has only recent writes.");
         note.accept(
                 !merge.endsWith(PutIfAbsentMergePolicy.class.getSimpleName())
                         && !merge.endsWith(DiscardMergePolicy.class.getSimpleName()),

@@ -70,7 +70,8 @@ final class CommandReference {
         }
         String arguments = command.positionalParameters().stream()
                 .filter(argument -> !argument.hidden())
-                .map(argument -> argument.arity().min() == 0 ? "[" + argument.paramLabel() + "]" : argument.paramLabel())
+                .map(argument ->
+                        argument.arity().min() == 0 ? "[" + argument.paramLabel() + "]" : argument.paramLabel())
                 .collect(joining(" "));
         String summary = (arguments.isEmpty() ? "" : "`" + name(command) + " " + arguments + "`: ")
                 + markdown(command.usageMessage().description()[0])
@@ -95,15 +96,18 @@ final class CommandReference {
     }
 
     private static String commonFamily(List<CommandSpec> sharers) {
-        List<String> families =
-                sharers.stream().map(command -> name(command).split(" ", 2)[0]).distinct().toList();
+        List<String> families = sharers.stream()
+                .map(command -> name(command).split(" ", 2)[0])
+                .distinct()
+                .toList();
         return families.size() == 1 ? families.get(0) : "";
     }
 
     /** Writes {@code shards *} for all subcommands of {@code shards}. */
     private static String names(List<CommandSpec> sharers) {
         return sharers.stream()
-                .map(command -> command.parent() != null && subcommands(command.parent()).allMatch(sharers::contains)
+                .map(command -> command.parent() != null
+                                && subcommands(command.parent()).allMatch(sharers::contains)
                         ? name(command.parent()) + " *"
                         : name(command))
                 .distinct()
@@ -131,7 +135,8 @@ final class CommandReference {
     private static Stream<String> options(CommandSpec command) {
         return command.options().stream()
                 .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
-                .map(option -> wrap("* `" + usage(option) + "`" + condition(option) + ": " + markdown(meaning(option)), "  "));
+                .map(option ->
+                        wrap("* `" + usage(option) + "`" + condition(option) + ": " + markdown(meaning(option)), "  "));
     }
 
     private static String usage(OptionSpec option) {

@@ -32,7 +32,8 @@ class GeneratedErrorsTest {
     }
 
     private static String meaning(String code, String source) {
-        Matcher javadoc = Pattern.compile("/\\*\\* (.+)\\s+\\*/\\s+" + code + "\\b").matcher(source);
+        Matcher javadoc =
+                Pattern.compile("/\\*\\* (.+)\\s+\\*/\\s+" + code + "\\b").matcher(source);
         assertThat(javadoc.find()).as("%s has a Javadoc of one paragraph", code).isTrue();
         return javadoc.group(1).replaceAll("\\{@code (.+?)}", "`$1`");
     }

@@ -49,7 +49,8 @@ class GeneratedMetricsTest {
                     .replaceAll("\\{\\{ \\$labels\\.(\\w+) }}", "*$1*")
                     .replaceAll("\\{\\{ \\$value.*?}}", "*N*")
                     .replaceAll(" \\(docs/.*\\)", "");
-            table.append(row("`" + rule.path("alert").asText() + "`", rule.path("for").asText("0s"), message));
+            table.append(row(
+                    "`" + rule.path("alert").asText() + "`", rule.path("for").asText("0s"), message));
         }
 
         page.assertHolds("alerts", table.toString());
@@ -69,7 +70,8 @@ class GeneratedMetricsTest {
             assertThat(description)
                     .as("the description of %s, which must follow the meter's full name in one of %s", metric, MODULES)
                     .isNotEmpty();
-            table.append(row("`" + metric + "`", Character.toUpperCase(description.charAt(0)) + description.substring(1)));
+            table.append(
+                    row("`" + metric + "`", Character.toUpperCase(description.charAt(0)) + description.substring(1)));
         }
         return table.toString();
     }
@@ -78,7 +80,8 @@ class GeneratedMetricsTest {
         Map<String, String> descriptions = new HashMap<>();
         for (String module : MODULES) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-                for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                for (Path file :
+                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
                     String withLiteralsJoined = Files.readString(file).replaceAll("\"\\s+\\+ \"", "");
                     METER.matcher(withLiteralsJoined)
                             .results()

@@ -81,10 +81,9 @@ public final class PutCommand implements Callable<Integer> {
     @Option(
             names = "--value-format",
             paramLabel = "FORMAT",
-            description =
-                    "The value's type (text, json, binary or any), in a map with value-format: any. A file of the"
-                            + " format any holds an object as 'get --out' has written it. This option is required for"
-                            + " a file or standard input.")
+            description = "The value's type (text, json, binary or any), in a map with value-format: any. A file of the"
+                    + " format any holds an object as 'get --out' has written it. This option is required for"
+                    + " a file or standard input.")
     private @Nullable ValueFormat given;
 
     @Option(

@@ -27,9 +27,8 @@ final class PreparationOptions {
     @Option(
             names = PASSWORD_OPTION,
             paramLabel = "FILE",
-            description =
-                    "A file with that role's password. Default: PGPASSWORD, then a prompt for each shard. Servers"
-                            + " that './grid up' runs need none.")
+            description = "A file with that role's password. Default: PGPASSWORD, then a prompt for each shard. Servers"
+                    + " that './grid up' runs need none.")
     private @Nullable Path passwordFile;
 
     @Option(

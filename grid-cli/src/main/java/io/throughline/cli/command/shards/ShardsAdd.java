@@ -51,8 +51,7 @@ final class ShardsAdd implements Callable<Integer> {
     @Option(
             names = "--postgres",
             paramLabel = "URL",
-            description =
-                    "Use existing servers at postgresql://ADMIN@HOST:PORT, with standbys as further hosts.")
+            description = "Use existing servers at postgresql://ADMIN@HOST:PORT, with standbys as further hosts.")
     private @Nullable String postgres;
 
     @Option(

@@ -92,11 +92,12 @@ final class Keys {
             new Text("name", "throughline", Forms.IDENTIFIER, "The database, which has the same name on every shard."));
     static final Text DATABASE_USER = DATABASE.add(new Text(
             "user", "throughline", Forms.IDENTIFIER, "The role that reads and writes rows. It needs no other rights."));
-    static final Text PASSWORD_FILE = DATABASE.add(new Text(
-            "password-file",
-            null,
-            Forms.FILE,
-            "The file with the role's [password](../operations/postgresql.md#passwords). Set either this key or `password-env`."));
+    static final Text PASSWORD_FILE = DATABASE.add(
+            new Text(
+                    "password-file",
+                    null,
+                    Forms.FILE,
+                    "The file with the role's [password](../operations/postgresql.md#passwords). Set either this key or `password-env`."));
     static final Text PASSWORD_ENV = DATABASE.add(new Text(
             "password-env",
             null,
@@ -164,16 +165,14 @@ final class Keys {
                     "socket-timeout",
                     times("5s", "1s", "10m", "a dead primary is noticed after this long at the latest"),
                     "A connection that is silent for longer is closed. This also limits a commit's wait for standbys, and the"
-                    + " time that a slow row gets.")
+                            + " time that a slow row gets.")
             .inWholeSeconds());
     static final Time START_TIMEOUT = CONNECTIONS.add(new Time(
             "start-timeout",
             times("30s", "1s", "1h", "a starting member waits this long for a shard that can't be reached"),
             "How long a starting member waits for an unreachable shard. A rejected login ends the start at once."));
-    static final Choice<ChannelBinding> CHANNEL_BINDING = CONNECTIONS.add(new Choice<>(
-            "channel-binding",
-            ChannelBinding.PREFER,
-            "libpq's `channel_binding`."));
+    static final Choice<ChannelBinding> CHANNEL_BINDING =
+            CONNECTIONS.add(new Choice<>("channel-binding", ChannelBinding.PREFER, "libpq's `channel_binding`."));
 
     static final Block WRITE = ROOT.add(new Block("write", "Writes to the shards."));
     static final Time WRITE_TIMEOUT = WRITE.add(new Time(
@@ -197,19 +196,19 @@ final class Keys {
 
     static final Block READ = ROOT.add(new Block("read", "Reads from the shards after cache misses."));
     static final Time READ_TIMEOUT = READ.add(new Time(
-            "timeout", TIMEOUT, "How long a read from a shard is retried. It must be longer than `connections.socket-timeout`."));
+            "timeout",
+            TIMEOUT,
+            "How long a read from a shard is retried. It must be longer than `connections.socket-timeout`."));
     static final Whole READ_QUEUE = READ.add(new Whole(
-            "queue-limit",
-            QUEUE_LIMIT,
-            "How many reads may wait for each of the `lanes`. Further ones are refused."));
+            "queue-limit", QUEUE_LIMIT, "How many reads may wait for each of the `lanes`. Further ones are refused."));
     static final Whole READ_BATCH = READ.add(new Whole(
             "batch-limit", BATCH_LIMIT, "The maximum number of keys in one query. It must not exceed `queue-limit`."));
     static final Whole LANES = READ.add(new Whole(
             "lanes",
             new Bounds<>(2, 1, 16, "each lane keeps a connection busy"),
             "The maximum number of concurrent queries from one member to one shard."));
-    static final Choice<ReadFrom> READ_FROM =
-            READ.add(new Choice<>("from", ReadFrom.PRIMARY, "[Which servers](#reading-from-standbys) answer cache misses."));
+    static final Choice<ReadFrom> READ_FROM = READ.add(
+            new Choice<>("from", ReadFrom.PRIMARY, "[Which servers](#reading-from-standbys) answer cache misses."));
 
     static final Block ATTEMPTS = ROOT.add(new Block("attempts", "What rows accept from resilient clients."));
     static final Time MAX_CLOCK_SKEW = ATTEMPTS.add(new Time(
@@ -245,11 +244,10 @@ final class Keys {
             "connections",
             new Bounds<>(4, 1, 100, "every client may open this many connections to every shard"),
             "The maximum number of connections from one client to one shard."));
-    static final Whole FALLBACK_QUEUE = FALLBACK.add(
-            new Whole(
-                    "queue-limit",
-                    new Bounds<>(1_000, 1, 1_000_000, WAITING),
-                    "How many reads, and how many writes, may wait for one shard in one client. Further ones are refused."));
+    static final Whole FALLBACK_QUEUE = FALLBACK.add(new Whole(
+            "queue-limit",
+            new Bounds<>(1_000, 1, 1_000_000, WAITING),
+            "How many reads, and how many writes, may wait for one shard in one client. Further ones are refused."));
 
     static final Choice<UndeclaredMaps> UNDECLARED_MAPS = ROOT.add(new Choice<>(
             "undeclared-maps",
@@ -308,8 +306,7 @@ final class Keys {
             "max-value-bytes",
             new Bounds<>(
                     MIB, 1, 64 * MIB, "a value is in memory on three members and travels in one statement with others"),
-            "A larger value is refused. The default for a plain map is "
-                    + PLAIN_MAX_VALUE_BYTES + "."));
+            "A larger value is refused. The default for a plain map is " + PLAIN_MAX_VALUE_BYTES + "."));
     static final Choice<ReadFrom> MAP_READ_FROM =
             MAP.add(new Choice<>("read-from", ReadFrom.class, null, "Overrides `read.from` for this map."));
     // Earlier, what is read much is loaded more than twice as often; later, there is no time to.
@@ -323,9 +320,7 @@ final class Keys {
                             "the share of its time to live after which an entry that is read is loaded anew"),
                     "An entry that is read after this fraction of its TTL is [reloaded](../guides/clients.md#refresh-ahead) in the background. 0.8 is a good choice."));
     static final Choice<InitialLoad> INITIAL_LOAD = MAP.add(new Choice<>(
-            "initial-load",
-            InitialLoad.NONE,
-            "Which rows are [loaded into memory at startup](#preloading)."));
+            "initial-load", InitialLoad.NONE, "Which rows are [loaded into memory at startup](#preloading)."));
     static final Choice<KeyFormat> KEY_FORMAT = MAP.add(new Choice<>(
             "key-format",
             KeyFormat.TEXT,
@@ -394,7 +389,8 @@ final class Keys {
                     "write a list such as [sessions, \"tmp-*\"], or leave the key out",
                     "Maps that [no pattern takes](../guides/clients.md#maps-by-pattern), and that `undeclared-maps: store` leaves alone."));
 
-    static final Block CONSOLE = ROOT.add(new Block("console", "The console that each member serves on its health port."));
+    static final Block CONSOLE =
+            ROOT.add(new Block("console", "The console that each member serves on its health port."));
     static final Flag CONSOLE_ENABLED = CONSOLE.add(new Flag(
             "enabled",
             ConsoleConfig.DEFAULT.enabled(),

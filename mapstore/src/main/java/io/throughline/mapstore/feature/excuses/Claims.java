@@ -95,7 +95,9 @@ final class Claims {
     private Optional<String> write(ShardPool shard, UUID backup, boolean excused, Duration length) {
         Sql sql =
                 Sql.of(WAIT_FOR_OTHERS, PURGE, CLAIM).with(backup).with(excused).with(length.toMillis());
-        String opposed = excused ? "that member has just been promoted" : "recent writes have not waited for this member's backup replicas";
+        String opposed = excused
+                ? "that member has just been promoted"
+                : "recent writes have not waited for this member's backup replicas";
         try (ShardConnection connection = shard.connectToWrite()) {
             try {
                 return statement.write(connection.jdbc(), sql, Optional.of(opposed));

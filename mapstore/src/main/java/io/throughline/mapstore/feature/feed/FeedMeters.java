@@ -15,14 +15,26 @@ record FeedMeters(Counter changes, Counter leasesEnded, Counter samples, Counter
                 .tag("shard", shard)
                 .register(registry);
         return new FeedMeters(
-                counter(registry, shard, "throughline.feed.changes", "Changed keys and changed whole tables that the feed has reported"),
+                counter(
+                        registry,
+                        shard,
+                        "throughline.feed.changes",
+                        "Changed keys and changed whole tables that the feed has reported"),
                 counter(
                         registry,
                         shard,
                         "throughline.feed.leases.ended",
                         "Partitions whose entries were dropped because a change might have been missed"),
-                counter(registry, shard, "throughline.feed.samples", "Entries of maps with keep-for that were compared with their rows"),
-                counter(registry, shard, "throughline.feed.mismatches", "Entries of maps with keep-for that differed from their rows"));
+                counter(
+                        registry,
+                        shard,
+                        "throughline.feed.samples",
+                        "Entries of maps with keep-for that were compared with their rows"),
+                counter(
+                        registry,
+                        shard,
+                        "throughline.feed.mismatches",
+                        "Entries of maps with keep-for that differed from their rows"));
     }
 
     private static Counter counter(MeterRegistry registry, String shard, String name, String description) {

@@ -50,7 +50,8 @@ final class SecurityLog {
             logins.put(
                     outcome,
                     Counter.builder("throughline.logins")
-                            .description("Logins of clients and on the health port: accepted, refused, throttled, or unchecked because no shard answered")
+                            .description(
+                                    "Logins of clients and on the health port: accepted, refused, throttled, or unchecked because no shard answered")
                             .tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .register(meters));
         }
