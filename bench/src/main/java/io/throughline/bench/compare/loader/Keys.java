@@ -69,6 +69,7 @@ final class Keys {
                     PUT_1MS,
                     PUT_5MS,
                     OPEN,
+                    FREEZE,
                     OPEN_80 -> uniform();
         };
     }
