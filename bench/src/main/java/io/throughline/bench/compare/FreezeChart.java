@@ -40,8 +40,8 @@ final class FreezeChart {
             svg.append("<g transform='translate(" + left + ")'>\n" + axes() + panel(peer, rounds) + "</g>\n");
             left += PANEL_WIDTH;
         }
-        String caption = "Each dot is a put: when it was due, and how long it took. Red puts failed. There are "
-                + Freeze.PUTS_PER_SECOND + " a second. In the shaded time, one of three members is frozen.";
+        String caption =
+                "Each dot is a put: when it was due, and how long it took. Red ones failed. In the shaded time, one of three members is frozen.";
         return svg + text(LEFT, BOTTOM + 42, "", caption) + "</svg>\n";
     }
 
@@ -93,8 +93,8 @@ final class FreezeChart {
                 .map(put -> "M" + Math.round(put.second() * SECOND_WIDTH) + " " + y(put.millis()) + "h0")
                 .distinct()
                 .collect(Collectors.joining());
-        return "<path stroke='" + (failed ? "#d62828" : "#1d6fb8") + "' stroke-width='1.6' stroke-linecap='round' d='"
-                + dots + "'/>\n";
+        return "<path stroke='" + (failed ? "#d62828" : "#1d6fb8") + "' stroke-width='" + (failed ? "4" : "1.6")
+                + "' stroke-linecap='round' d='" + dots + "'/>\n";
     }
 
     /** A wait beyond the scale is drawn on its edge. */
