@@ -110,7 +110,9 @@ class GridFilesTest {
             assertThat(read().maps()).extracting(GridMapConfig::name).contains("sizes", "blobs");
             assertThat(read().shards().get(0).hosts().toString()).contains("5801");
         }
-        assertThat(settings).content().isEqualTo(text.replace("5701", "5801").stripTrailing());
+        assertThat(settings)
+                .content(UTF_8)
+                .isEqualTo(text.replace("5701", "5801").stripTrailing());
     }
 
     @Test
