@@ -132,7 +132,7 @@ class GrowingDeploymentsTest {
             change(container, "shards drain shard-1", ExitCode.DONE);
             assertThat(change(container, "shards remove shard-1", ExitCode.NO).err())
                     .contains("would name no shard", entry);
-            assertThat(yaml).hasContent(settings);
+            assertThat(Files.readString(yaml)).isEqualTo(settings);
             setMode(yaml, "rw-------");
             Files.writeString(yaml, settings.replace("\nshards:\n", "\nshards:\n  " + entry + "\n"));
             assertThat(change(container, "shards remove shard-1", ExitCode.DONE).out())

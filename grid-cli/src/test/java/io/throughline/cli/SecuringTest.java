@@ -91,7 +91,7 @@ class SecuringTest {
         String before = Files.readString(directory.throughlineYaml());
         assertThat(grid("secure", "--dry-run").expect(ExitCode.DONE).out())
                 .contains("throughline_admin", "mode prefer");
-        assertThat(directory.throughlineYaml()).hasContent(before);
+        assertThat(Files.readString(directory.throughlineYaml())).isEqualTo(before);
         assertThat(folder.authorityKey()).doesNotExist();
 
         HazelcastInstance anonymous = client(GridLogin.NONE);

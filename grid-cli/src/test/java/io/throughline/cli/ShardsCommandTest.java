@@ -67,7 +67,7 @@ class ShardsCommandTest {
         assertThat(grid("shards add east --yes", ExitCode.NO).err()).contains("shards enable");
         grid("shards --json enable --yes", ExitCode.USAGE);
         grid("shards enable --dry-run --yes", ExitCode.DONE);
-        assertThat(directory.throughlineYaml()).hasContent(before);
+        assertThat(Files.readString(directory.throughlineYaml())).isEqualTo(before);
 
         change("enable");
         change("add east");

@@ -173,7 +173,7 @@ class WholeVisitTest {
                 .contains("has no table archive.nothing");
         assertThat(launch("up --table archive.customers").expect(ExitCode.NO).out())
                 .contains("GRANT", "clear()", "one by one");
-        assertThat(directory.throughlineYaml()).hasContent(edited);
+        assertThat(Files.readString(directory.throughlineYaml())).isEqualTo(edited);
         launch("up --yes --table public.customers --table archive.customers").expect(ExitCode.DONE);
 
         assertThat(Files.readString(directory.throughlineYaml()).replaceFirst("  'archive.customers': .*\n", ""))

@@ -76,7 +76,7 @@ class InitCommandTest {
         InitRun other = init(List.of("--shard", "127.0.0.1:1"));
         assertThat(other.remarks()).contains("--shard", "--overwrite");
         assertThat(other.status()).isEqualTo(ExitCode.CONFIG.status());
-        assertThat(folder.resolve("throughline.yaml")).hasContent(edited);
+        assertThat(Files.readString(folder.resolve("throughline.yaml"))).isEqualTo(edited);
     }
 
     @Test
