@@ -8,6 +8,6 @@ package io.throughline.mapstore.schema;
 record SwitchedSetting(String text, String column, String page) {
 
     static final SwitchedSetting PLAIN =
-            new SwitchedSetting("semantics: plain", "max_idle_ms", "docs/guides/drop-in.md#switching-a-map");
+            new SwitchedSetting("semantics: plain", "max_idle_ms", "docs/guides/drop-in.md");
     static final SwitchedSetting ROW_TTL = new SwitchedSetting("entry-ttl: row", "expires_at", "docs/guides/expiry.md");
 }
