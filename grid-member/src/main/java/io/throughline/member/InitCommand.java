@@ -496,7 +496,8 @@ final class InitCommand implements Callable<Integer> {
             tell(
                     "With members: 2, neither member serves while the other is away. Use three, or see docs/guides/embedded.md#how-many-instances.");
         }
-        tell("The servers are ready. Copy " + config + " to every member's machine, and start there:");
+        tell("The servers are ready. If the grid has no members yet, copy " + config
+                + " to every member's machine, and start there:");
         Map<String, Integer> onHost = new HashMap<>();
         for (int number = 1; number <= addresses.size(); number++) {
             String listens = addresses.get(number - 1).replaceFirst("^\\[?(.+?)]?:(\\d+)$", "$1 --port $2");

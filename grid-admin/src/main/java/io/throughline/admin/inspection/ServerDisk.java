@@ -45,7 +45,8 @@ public final class ServerDisk {
             long checkpoint = row.getLong(3) * MEBIBYTE;
             long kept = row.getLong(4) * MEBIBYTE;
             if (data.isEmpty()) {
-                notLookedAt("it is on another machine: run this there, too");
+                notLookedAt("no process on this machine shows the server's data folder."
+                        + " Run this where the server runs, and without a proxy, or check the disk yourself");
             } else {
                 judge(data.get(), checkpoint, kept);
             }

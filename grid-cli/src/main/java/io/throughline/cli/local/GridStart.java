@@ -190,7 +190,7 @@ public final class GridStart {
 
     private void startMembers(RunningMembers members) {
         goOn();
-        tell("", "starting " + config.members() + " members");
+        tell("", "starting " + config.members() + (config.members() == 1 ? " member" : " members"));
         members.startAll(this::goOn);
         members.awaitReady(this::goOn, member -> tell(member.name(), "ready at " + members.addressOf(member)));
     }

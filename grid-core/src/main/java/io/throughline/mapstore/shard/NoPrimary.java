@@ -19,6 +19,9 @@ final class NoPrimary {
 
     private static final String UNABLE_TO_CONNECT = "08001";
 
+    /** The driver has given up a login, for example because it has no password, or because the server offers no TLS. */
+    private static final String CONNECTION_REJECTED = "08004";
+
     /** The server is starting, recovering or shutting down. */
     private static final String CANNOT_CONNECT_NOW = "57P03";
 
@@ -107,7 +110,11 @@ final class NoPrimary {
         String answers = shard.hosts().stream()
                 .map(host -> host + " " + answer(Objects.requireNonNull(failures.get(host))))
                 .collect(joining("; "));
-        SQLException summary = new SQLException(shard.name() + " has no primary: " + answers, UNABLE_TO_CONNECT);
+        // A host tells its role only after the login, so one that has rejected the login may be the primary.
+        boolean rejected =
+                failures.values().stream().map(SQLException::getSQLState).anyMatch(CONNECTION_REJECTED::equals);
+        String problem = rejected ? " did not accept the login: " : " has no primary: ";
+        SQLException summary = new SQLException(shard.name() + problem + answers, UNABLE_TO_CONNECT);
         failures.values().forEach(summary::addSuppressed);
         return summary;
     }

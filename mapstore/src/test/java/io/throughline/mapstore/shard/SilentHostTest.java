@@ -125,6 +125,21 @@ class SilentHostTest {
     }
 
     @Test
+    void a_missing_password_is_not_reported_as_a_missing_primary() {
+        DataSource stranger = new ShardConnections(
+                        database.name(),
+                        new Credentials("throughline", new Secret("")),
+                        limits(MINUTE, MINUTE, Tls.PREFER),
+                        "a test")
+                .primaryOf(new ShardConfig(
+                        "shard-1", List.of(closedPort(), loopback(primaryNode().port()))));
+
+        assertThatThrownBy(stranger::getConnection)
+                .hasMessageStartingWith("shard-1 did not accept the login: ")
+                .hasMessageContaining("password");
+    }
+
+    @Test
     void a_wrong_password_is_not_hidden_by_hosts_that_are_down() {
         DataSource stranger = new ShardConnections(
                         database.name(),

@@ -138,9 +138,12 @@ final class RequestCheck {
     }
 
     private static @Nullable String text(User user, Rule rule, String kind, String name, @Nullable String missing) {
-        return missing == null
-                ? null
-                : "user '" + user.name() + "' may not call " + rule.call()
-                        + (kind.isEmpty() ? "" : " on " + kind + " '" + SecurityLog.shown(name) + "'") + ". " + missing;
+        if (missing == null) {
+            return null;
+        }
+        // Users know ClientCreateProxy only as getMap, getQueue and so on.
+        String call = rule.call().equals(OPENING.call()) ? "work" : "call " + rule.call();
+        return "user '" + user.name() + "' may not " + call
+                + (kind.isEmpty() ? "" : " on " + kind + " '" + SecurityLog.shown(name) + "'") + ". " + missing;
     }
 }
