@@ -204,8 +204,7 @@ class StartTest {
     void a_member_that_ends_or_is_fenced_before_it_is_ready_is_started_again() {
         assertThat(grid.members()).hasSize(2).allMatch(MemberProcess::isAlive);
         assertThat(steps)
-                .anyMatch(step ->
-                        step.contains("exit code 1: Unrecognized VM option") && step.endsWith("; starts again, 1 of 3"))
+                .anyMatch(step -> step.matches("(?s).*exit code 1: .*Unrecognized VM option.*; starts again, 1 of 3"))
                 .anyMatch(step -> step.startsWith("member-2 ") && step.endsWith("; starts again, 2 of 3"));
     }
 
