@@ -132,6 +132,13 @@
   </build>
 
   <profiles>
+    <!-- Some tests of the soak measure latencies, so no other test's members may take their processors. -->
+    <profile>
+      <id>soak</id>
+      <properties>
+        <tests.forks>1</tests.forks>
+      </properties>
+    </profile>
     <!-- local-postgres's fixture of hand-made servers, which is not built where tests are left out (./grid). -->
     <profile>
       <id>fixture</id>
