@@ -184,10 +184,17 @@ class ManyMapsTest {
         await().pollInterval(Duration.ofSeconds(2))
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> held("entries") == 0);
+        // The JVM skips the histogram's collection while native code holds an array, as when Hazelcast compresses its
+        // metrics.
+        return Math.min(bytesInHistogram(), Math.min(bytesInHistogram(), bytesInHistogram()));
+    }
+
+    private long bytesInHistogram() throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         Process histogram =
                 new ProcessBuilder(jcmd, Long.toString(members.get(0).pid()), "GC.class_histogram").start();
         String classes = new String(histogram.getInputStream().readAllBytes(), UTF_8).strip();
+        classes.lines().limit(15).forEach(System.out::println);
         return Long.parseLong(classes.substring(classes.lastIndexOf(' ') + 1));
     }
 }
