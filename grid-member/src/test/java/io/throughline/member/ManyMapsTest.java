@@ -184,9 +184,16 @@ class ManyMapsTest {
         await().pollInterval(Duration.ofSeconds(2))
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> held("entries") == 0);
-        // The JVM skips the histogram's collection while native code holds an array, as when Hazelcast compresses its
-        // metrics.
-        return Math.min(bytesInHistogram(), Math.min(bytesInHistogram(), bytesInHistogram()));
+        // The JVM skips a histogram's collection while native code holds an array, so the smallest of several counts.
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < 4; round++) {
+            // Weak caches forget the collected record stores only when they get a new one, which these gets create.
+            for (int key = 0; key < 15; key++) {
+                tenant(0).get("absent-" + round + "-" + key);
+            }
+            least = Math.min(least, bytesInHistogram());
+        }
+        return least;
     }
 
     private long bytesInHistogram() throws IOException {
@@ -194,7 +201,7 @@ class ManyMapsTest {
         Process histogram =
                 new ProcessBuilder(jcmd, Long.toString(members.get(0).pid()), "GC.class_histogram").start();
         String classes = new String(histogram.getInputStream().readAllBytes(), UTF_8).strip();
-        classes.lines().limit(15).forEach(System.out::println);
+        classes.lines().limit(30).forEach(System.out::println);
         return Long.parseLong(classes.substring(classes.lastIndexOf(' ') + 1));
     }
 }
