@@ -9,6 +9,7 @@ import com.hazelcast.core.Offloadable;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
+import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
@@ -268,13 +269,17 @@ class CombiningTest {
         duringTheCommit(
                 () -> List.of(kv.putAsync(key, "a", 1, TimeUnit.MINUTES), append("b")),
                 () -> Partitions.onPartitionThread(owner, key, store -> {
-                    store.getOffloadedOperations()
-                            .forEach(operation -> OperationAccessor.setInvocationTime(operation, 1));
+                    store.getOffloadedOperations().forEach(CombiningTest::exceedCallTimeout);
                     return true;
                 }));
 
         assertThat(answers()).containsExactly("x", "[UNKNOWN PARTITION_MOVED]");
         assertThat(kv.get(key)).isEqualTo("ab");
+    }
+
+    /** Hazelcast's InvocationMonitor would itself fail a much older call, because its heartbeats seem to be missing. */
+    static void exceedCallTimeout(Operation operation) {
+        OperationAccessor.setInvocationTime(operation, operation.getInvocationTime() - operation.getCallTimeout() - 1);
     }
 
     @Test

@@ -22,7 +22,6 @@ import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.operation.PutOperation;
 import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import com.hazelcast.query.Predicates;
-import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import com.hazelcast.transaction.TransactionalMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
@@ -342,7 +341,7 @@ class CombiningWithFeaturesTest {
             Partitions.onPartitionThread(member, key, store -> {
                 store.getOffloadedOperations().stream()
                         .filter(PutOperation.class::isInstance)
-                        .forEach(put -> OperationAccessor.setInvocationTime(put, 1));
+                        .forEach(CombiningTest::exceedCallTimeout);
                 return true;
             });
         }
