@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A main lane gives a batch one short try. After a {@link Setback} it hands the whole batch over, and goes on. The <i>sorting lane</i>
  * sends it table by table with still shorter limits, and splits each group that fails. A row that fails alone is refused, waits for its
- * lock, or moves to the <i>slow lane</i>, where it gets all the time that a connection allows.
+ * lock, or moves to the <i>slow lane</i>, where it gets all the time that a connection allows. While it is idle, the slow lane
+ * {@linkplain SideQueue#nextForSlowLane helps to sort} locked rows.
  *
  * <p><b>Invariant.</b> A row is on one lane at a time, so its writes stay in order. Every write passes through the main lane, which
  * {@linkplain #divert diverts} it while its row is here. A row leaves only after its last answer has come, or after the duty to raise the
@@ -53,6 +54,9 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
 
     /** Batches of two lanes that always overlap would never release the writer's row, for which a fence waits. */
     private static final long BETWEEN_SLOW_ROWS_MILLIS = 20;
+
+    /** A try that takes longer has done more than to meet a lock. */
+    private static final Duration SHORT_TRY = Duration.ofMillis(20);
 
     private final String name;
     private final TimeLimits limits;
@@ -162,13 +166,15 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
         thread.start();
     }
 
-    private void run(Sender<T> sender, boolean slow) {
+    private void run(Sender<T> sender, boolean slowLane) {
         while (true) {
             try {
-                Group<T> group = slow ? queue.nextSlow() : queue.nextToSort();
+                Group<T> group = slowLane ? queue.nextForSlowLane() : queue.nextToSort();
                 if (group == null) {
                     return;
                 }
+                // A part has not failed alone yet, so it gets the sorting lane's limits on either lane.
+                boolean slow = slowLane && group.last() != null;
                 work(sender, group, slow);
                 if (slow) {
                     Thread.sleep(BETWEEN_SLOW_ROWS_MILLIS);
@@ -184,11 +190,15 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
     private void work(Sender<T> sender, Group<T> group, boolean slow) {
         List<T> sent = wanted(group.operations());
         Setback setback = null;
-        sendingSince.put(Thread.currentThread(), System.nanoTime());
+        long begin = System.nanoTime();
+        sendingSince.put(Thread.currentThread(), begin);
         try {
             setback = sent.isEmpty() ? null : send(sender, group, sent, slow);
         } finally {
             sendingSince.remove(Thread.currentThread());
+            queue.tried(setback != null
+                    && setback.kind() == Kind.LOCKED
+                    && since(begin).compareTo(SHORT_TRY) < 0);
             List<T> left = new ArrayList<>();
             for (T operation : group.operations()) {
                 if (operation.wanted() && !departures.passOn(operation)) {
@@ -229,7 +239,7 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
     /**
      * Ends an operation that has failed alone, unless it deserves another try.
      *
-     * @param slowLimit null on the sorting lane
+     * @param slowLimit null while sorting
      */
     private void judge(Sender<T> sender, Group<T> group, Setback setback, T operation, @Nullable TimeLimit slowLimit) {
         boolean repeated = group.last() == setback.kind();

@@ -42,11 +42,15 @@ final class SideQueue<T extends Pending> {
     /** Most parts of a split group are healthy, so they go before the retries that are not yet this late. */
     private static final Duration HEAD_START = Duration.ofSeconds(1);
 
+    /** A lock of the other lane ends with that lane's commit, so this many failures after a commit point to a stranger's lock. */
+    private static final int LOCKED_TRIES_BEFORE_HELP = 3;
+
     private final int batchLimit;
     private final Map<RowAddress, Deque<T>> byRow = new ConcurrentHashMap<>();
     private final Map<String, Deque<T>> arrivedByTable = new LinkedHashMap<>();
     private final Queue<Due<T>> again = new PriorityQueue<>((one, other) -> Long.signum(one.at() - other.at()));
     private final Queue<Group<T>> slow = new ArrayDeque<>();
+    private long lockedTriesInARow;
     private boolean turnOfArrived;
     private boolean closed;
 
@@ -137,12 +141,34 @@ final class SideQueue<T extends Pending> {
         return new Group<>(group);
     }
 
-    /** Returns null once closed. */
-    synchronized @Nullable Group<T> nextSlow() throws InterruptedException {
-        while (!closed && slow.isEmpty()) {
+    /** Notes how a try of either lane has ended. */
+    synchronized void tried(boolean lockedAtOnce) {
+        lockedTriesInARow = lockedAtOnce ? lockedTriesInARow + 1 : 0;
+    }
+
+    /**
+     * Returns a slow row, or else a part to sort, or null once closed.
+     *
+     * <p>Each locked row costs a try, and a healthy row among them waits for those tries. Much of a try is spent waiting, because
+     * {@code lock_timeout} cannot be below 1 ms, so two lanes halve that time. The slow lane helps only while all tries meet a lock at
+     * once. Tries that commit could lock each other through a trigger, and long ones would overlap and keep a fence waiting.
+     */
+    synchronized @Nullable Group<T> nextForSlowLane() throws InterruptedException {
+        while (!closed) {
+            if (!slow.isEmpty()) {
+                return slow.remove();
+            }
+            if (lockedTriesInARow >= LOCKED_TRIES_BEFORE_HELP && aPartIsDue()) {
+                return again.remove().group();
+            }
             wait();
         }
-        return closed ? null : slow.remove();
+        return null;
+    }
+
+    private boolean aPartIsDue() {
+        Due<T> next = again.peek();
+        return next != null && next.group().last() == null && next.at() - System.nanoTime() <= 0;
     }
 
     synchronized void close() {

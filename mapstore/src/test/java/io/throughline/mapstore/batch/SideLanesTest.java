@@ -1,6 +1,8 @@
 package io.throughline.mapstore.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.UnknownOutcomeException;
@@ -9,6 +11,7 @@ import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.mapstore.fixture.FixedRoutes;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Table;
@@ -16,8 +19,12 @@ import io.throughline.mapstore.table.open.Tables;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SideLanesTest {
@@ -33,6 +40,15 @@ class SideLanesTest {
         return new PendingWrite(new RowWrite(row(key), new ColumnValue("v", 1), null), Duration.ofMinutes(2));
     }
 
+    private static SideLanes<PendingWrite> sideLanes(SideLanes.Sender<PendingWrite> sender) {
+        return new SideLanes<>(
+                "test",
+                LIMITS,
+                256,
+                new Departures<>(FixedRoutes.ofOneShard(), new MapLanes(), (other, write) -> false),
+                lanes -> sender);
+    }
+
     private static List<PendingWrite> slow(List<PendingWrite> writes) {
         new Setback(Setback.Kind.SLOW, new SQLException("slow")).applyTo(writes);
         return writes;
@@ -43,21 +59,16 @@ class SideLanesTest {
         PendingWrite first = write("key");
         Semaphore onSlowLane = new Semaphore(0);
         Semaphore answered = new Semaphore(0);
-        try (SideLanes<PendingWrite> side = new SideLanes<>(
-                "test",
-                LIMITS,
-                256,
-                new Departures<>(FixedRoutes.ofOneShard(), new MapLanes(), (other, write) -> false),
-                lanes -> (writes, limit) -> {
-                    if (!writes.contains(first)) {
-                        writes.forEach(Pending::succeed);
-                    } else if (limit.equals(LIMITS.longest())) {
-                        onSlowLane.release();
-                        answered.acquireUninterruptibly();
-                    } else {
-                        slow(writes);
-                    }
-                })) {
+        try (SideLanes<PendingWrite> side = sideLanes((writes, limit) -> {
+            if (!writes.contains(first)) {
+                writes.forEach(Pending::succeed);
+            } else if (limit.equals(LIMITS.longest())) {
+                onSlowLane.release();
+                answered.acquireUninterruptibly();
+            } else {
+                slow(writes);
+            }
+        })) {
             side.takeSetBack(slow(List.of(first)));
             onSlowLane.acquire();
             first.fail(first.neverAnswered());
@@ -76,13 +87,43 @@ class SideLanesTest {
     }
 
     @Test
+    void both_lanes_sort_many_locked_rows_with_the_short_limits() {
+        Setback locked = new Setback(Setback.Kind.LOCKED, new SQLException("locked"));
+        List<PendingWrite> group =
+                IntStream.range(0, 2000).mapToObj(key -> write("key-" + key)).toList();
+        Map<Thread, TimeLimit> firstLimits = new ConcurrentHashMap<>();
+        try (SideLanes<PendingWrite> side = sideLanes((writes, limit) -> {
+            firstLimits.putIfAbsent(Thread.currentThread(), limit);
+            LockSupport.parkNanos(limit.lock().toNanos());
+            locked.applyTo(writes);
+        })) {
+            locked.applyTo(group);
+
+            side.takeSetBack(group);
+
+            await().until(() -> firstLimits.size() == 2);
+            assertThat(firstLimits.values()).extracting(TimeLimit::lock).containsOnly(Duration.ofMillis(1));
+        }
+    }
+
+    @Test
+    void the_slow_lane_stops_sorting_once_a_try_meets_no_lock() throws InterruptedException {
+        SideQueue<PendingWrite> queue = new SideQueue<>(256);
+        queue.addPart(List.of(write("one")));
+        queue.addPart(List.of(write("other")));
+        List.of(true, true, true).forEach(queue::tried);
+        assertThat(queue.nextForSlowLane()).isNotNull();
+
+        List.of(false, true).forEach(queue::tried);
+
+        // A thread that is interrupted throws instead of waiting.
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(queue::nextForSlowLane).isInstanceOf(InterruptedException.class);
+    }
+
+    @Test
     void a_store_that_begins_again_keeps_its_lost_answer_and_its_deadline() {
-        try (SideLanes<PendingWrite> side = new SideLanes<>(
-                "test",
-                LIMITS,
-                256,
-                new Departures<>(FixedRoutes.ofOneShard(), new MapLanes(), (other, write) -> false),
-                lanes -> (writes, limit) -> {})) {
+        try (SideLanes<PendingWrite> side = sideLanes((writes, limit) -> {})) {
             PendingWrite stacked = write("key");
             stacked.givesUpOnItsLane();
             stacked.maybeStored(new SQLException("lost"));
