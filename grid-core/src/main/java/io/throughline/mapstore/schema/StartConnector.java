@@ -1,6 +1,7 @@
 package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.config.ShardConfig;
+import io.throughline.mapstore.shard.NoPrimary;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ public final class StartConnector {
                     return null;
                 }
                 if (!now.isBefore(deadline) || !Pause.of(PAUSE)) {
-                    refusals.add(unreachable(shard), e);
+                    refusals.add(unreachable(shard, e), e);
                     return null;
                 }
                 if (!now.isBefore(nextLine)) {
@@ -135,7 +136,11 @@ public final class StartConnector {
                 + " in " + file + " with the role and the database on that shard";
     }
 
-    private String unreachable(ShardConfig shard) {
+    private String unreachable(ShardConfig shard, SQLException failure) {
+        if (NoPrimary.isRejectedLogin(failure)) {
+            return String.valueOf(failure.getMessage()).replaceFirst("\\.$", "") + ". Compare " + block
+                    + " and connections.tls in " + file + " with that shard's settings";
+        }
         return shard.name() + ": no primary was reached within " + startTimeout.toSeconds()
                 + "s (connections.start-timeout): " + new HostDiagnosis(connections).of(shard)
                 + ". Start that shard, or correct shards." + shard.name() + ".hosts in " + file;

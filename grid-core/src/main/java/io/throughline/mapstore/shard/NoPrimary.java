@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Turns the failures of all hosts of a shard into the one exception that the caller sees. */
-final class NoPrimary {
+public final class NoPrimary {
 
     private static final String UNABLE_TO_CONNECT = "08001";
 
@@ -66,6 +66,15 @@ final class NoPrimary {
                 : Optional.empty();
     }
 
+    /** Tells whether a failed search met a running server, with which the driver could not agree on a login. */
+    public static boolean isRejectedLogin(SQLException summary) {
+        return Stream.of(summary.getSuppressed()).anyMatch(NoPrimary::isRejection);
+    }
+
+    private static boolean isRejection(Throwable answer) {
+        return answer instanceof SQLException failure && CONNECTION_REJECTED.equals(failure.getSQLState());
+    }
+
     /** The failure of a host that lets the role in and is not the primary. */
     static SQLException otherRole(String what) {
         return new SQLException(what, UNABLE_TO_CONNECT);
@@ -111,8 +120,7 @@ final class NoPrimary {
                 .map(host -> host + " " + answer(Objects.requireNonNull(failures.get(host))))
                 .collect(joining("; "));
         // A host tells its role only after the login, so one that has rejected the login may be the primary.
-        boolean rejected =
-                failures.values().stream().map(SQLException::getSQLState).anyMatch(CONNECTION_REJECTED::equals);
+        boolean rejected = failures.values().stream().anyMatch(NoPrimary::isRejection);
         String problem = rejected ? " did not accept the login: " : " has no primary: ";
         SQLException summary = new SQLException(shard.name() + problem + answers, UNABLE_TO_CONNECT);
         failures.values().forEach(summary::addSuppressed);

@@ -196,6 +196,16 @@ class SchemaCheckTest {
     }
 
     @Test
+    void a_running_shard_without_tls_is_not_reported_as_stopped(GridDatabase database) {
+        String yaml = database.yaml() + "connections: {start-timeout: 1s, tls: require}\n";
+
+        assertThatThrownBy(() -> SchemaCheck.verify(database.config(yaml)))
+                .isInstanceOf(StartRefusedException.class)
+                .hasMessageContainingAll("shard-1 did not accept the login: ", "SSL", "connections.tls")
+                .hasMessageNotContaining("Start that shard");
+    }
+
+    @Test
     void a_shard_of_standbys_alone_is_refused_after_the_start_timeout(GridDatabase database) {
         Shard shard = database.shards().shard("shard-1");
         List<String> standbys = shard.standbys().stream().map(Node::address).toList();

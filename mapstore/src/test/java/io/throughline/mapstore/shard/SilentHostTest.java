@@ -126,13 +126,8 @@ class SilentHostTest {
 
     @Test
     void a_missing_password_is_not_reported_as_a_missing_primary() {
-        DataSource stranger = new ShardConnections(
-                        database.name(),
-                        new Credentials("throughline", new Secret("")),
-                        limits(MINUTE, MINUTE, Tls.PREFER),
-                        "a test")
-                .primaryOf(new ShardConfig(
-                        "shard-1", List.of(closedPort(), loopback(primaryNode().port()))));
+        DataSource stranger =
+                withPassword("", closedPort(), loopback(primaryNode().port()));
 
         assertThatThrownBy(stranger::getConnection)
                 .hasMessageStartingWith("shard-1 did not accept the login: ")
@@ -141,13 +136,8 @@ class SilentHostTest {
 
     @Test
     void a_wrong_password_is_not_hidden_by_hosts_that_are_down() {
-        DataSource stranger = new ShardConnections(
-                        database.name(),
-                        new Credentials("throughline", new Secret("wrong")),
-                        limits(MINUTE, MINUTE, Tls.PREFER),
-                        "a test")
-                .primaryOf(new ShardConfig(
-                        "shard-1", List.of(closedPort(), loopback(primaryNode().port()), closedPort())));
+        DataSource stranger =
+                withPassword("wrong", closedPort(), loopback(primaryNode().port()), closedPort());
 
         assertThatThrownBy(stranger::getConnection)
                 .isInstanceOfSatisfying(
@@ -256,6 +246,12 @@ class SilentHostTest {
 
     private DataSource primary(Duration timeouts, Tls tls, HostAndPort... hosts) {
         return connections(limits(timeouts, timeouts, tls)).primaryOf(new ShardConfig("shard-1", List.of(hosts)));
+    }
+
+    private DataSource withPassword(String password, HostAndPort... hosts) {
+        Credentials login = new Credentials("throughline", new Secret(password));
+        return new ShardConnections(database.name(), login, limits(MINUTE, MINUTE, Tls.PREFER), "a test")
+                .primaryOf(new ShardConfig("shard-1", List.of(hosts)));
     }
 
     private ShardConnections connections(ConnectionsConfig limits) {
