@@ -184,7 +184,8 @@ class ManyMapsTest {
         await().pollInterval(Duration.ofSeconds(2))
                 .atMost(Duration.ofMinutes(2))
                 .until(() -> held("entries") == 0);
-        // The JVM skips a histogram's collection while native code holds an array, so the smallest of several counts.
+        // The JVM skips a histogram's collection while native code holds an array, so the test takes the smallest of
+        // several.
         long least = Long.MAX_VALUE;
         for (int round = 0; round < 4; round++) {
             // Weak caches forget the collected record stores only when they get a new one, which these gets create.
