@@ -52,7 +52,9 @@ def highest_rate(load: SteadyLoad) -> float:
 
 @pytest.fixture
 def members(load: SteadyLoad, highest_rate: float) -> GridUnderTest:
-    """The members are well, and the load runs at half of the highest rate."""
+    """The members are well, and the load runs at half of the highest rate, without the backlog of an earlier test."""
+    load.set_rate(0)
+    load.between(0, time.monotonic())
     load.set_rate(highest_rate / 2)
     return GridUnderTest.of(DIRECTORY)
 
@@ -128,6 +130,9 @@ def test_past_saturation_memory_is_bounded_and_the_client_recovers(client: throu
     assert len(overload.puts) / overload.seconds > 0.8 * highest_rate
     assert after.failures == {}
     assert after.direct_share < 0.5
+    while shown("catching up", load.between(time.monotonic(), time.monotonic() + 1)).put_seconds(0.99) >= 1:
+        assert time.monotonic() < dropped + 180, "The client does not work off its backlog."
+    print(f"the client had caught up after {time.monotonic() - dropped:.0f} s")
     if after.put_seconds(0.99) >= 1:
         pytest.xfail("The backlog waits for the GIL in the callers' event loop, where the client cannot refuse it.")
 
