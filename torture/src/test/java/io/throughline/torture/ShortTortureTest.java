@@ -33,6 +33,8 @@ final class ShortTortureTest {
         JsonNode report = Tortures.passed(
                 "--once",
                 "--seconds=600",
+                // At the default rate, a restarted member needs minutes to get its partitions on two cores.
+                "--pause=250",
                 "--seed=" + SEED,
                 "--key-format=long",
                 "--value-format=any",

@@ -89,12 +89,21 @@ public final class Nemesis {
                     unrecovered.addAll(fault(step.fault()).awaitRecovery());
                 }
                 markMisses(firstEvent);
-                if (awaitWell()) {
+                if (awaitWell(recovery).isEmpty()) {
                     trouble.ends(clock.getAsLong());
                 }
             }
         }
+    }
+
+    /**
+     * Waits once more for the grid after {@link #run}, and returns what still ails it. If the last round has given up waiting, its unrest
+     * lasts until this returns, because the clients go on working.
+     */
+    public List<String> finish(Duration patience) throws InterruptedException {
+        List<String> left = awaitWell(patience);
         trouble.ends(clock.getAsLong());
+        return left;
     }
 
     /** Runs a task before the next round, if there is one. */
@@ -117,6 +126,7 @@ public final class Nemesis {
         return List.copyOf(unrecovered);
     }
 
+    /** The list is complete once {@link #finish} has returned. */
     public List<Unrest> unrest() {
         return trouble.over();
     }
@@ -206,22 +216,22 @@ public final class Nemesis {
     }
 
     /** Also when it is stopped meanwhile: until then the grid has no peace. */
-    private boolean awaitWell() throws InterruptedException {
+    private List<String> awaitWell(Duration patience) throws InterruptedException {
         long begun = System.nanoTime();
         Duration next = LONG;
         for (List<String> left = ailments.get(); !left.isEmpty(); left = ailments.get()) {
             Duration waited = Duration.ofNanos(System.nanoTime() - begun);
-            boolean tooLong = waited.compareTo(recovery) > 0;
+            boolean tooLong = waited.compareTo(patience) > 0;
             if (tooLong || waited.compareTo(next) > 0) {
                 say.accept("not well again after " + waited.toSeconds() + " s: " + String.join("; ", left)
                         + (tooLong ? "; goes on" : ""));
                 next = next.plus(LONG);
             }
             if (tooLong) {
-                return false;
+                return left;
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
-        return true;
+        return List.of();
     }
 }

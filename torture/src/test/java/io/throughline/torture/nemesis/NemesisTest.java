@@ -104,6 +104,23 @@ final class NemesisTest {
     }
 
     @Test
+    void the_last_unrest_lasts_until_a_late_recovery() throws InterruptedException {
+        AtomicInteger looks = new AtomicInteger();
+        Nemesis nemesis = new Nemesis(
+                new Schedule(1, List.of(FaultName.RESTART_ALL)),
+                1,
+                Map.of(FaultName.RESTART_ALL, fault),
+                () -> looks.incrementAndGet() < 4 ? List.of("member-1 is down") : List.of(),
+                Duration.ZERO,
+                looks::get,
+                said::add);
+        nemesis.run();
+
+        assertThat(nemesis.finish(Duration.ofMinutes(1))).isEmpty();
+        assertThat(nemesis.unrest()).extracting(Nemesis.Unrest::ended).containsExactly(4L);
+    }
+
+    @Test
     void a_fault_that_strikes_nobody_ends_no_run() throws InterruptedException {
         Nemesis nemesis = new Nemesis(
                 new Schedule(1, List.of(FaultName.KILL_MEMBER)),
