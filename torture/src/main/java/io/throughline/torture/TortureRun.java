@@ -105,7 +105,7 @@ final class TortureRun {
             if (nemesis.isPresent()) {
                 workUnderFaults(clock, metrics, nemesis.get());
                 say.accept("No more faults; waiting until the grid is well …");
-                ailments = nemesis.get().finish(LAST_RECOVERY);
+                ailments = nemesis.get().awaitWell(LAST_RECOVERY);
                 // What clients do on a grid that is well again is checked as well.
                 TimeUnit.SECONDS.sleep(AFTERWARDS_SECONDS);
             } else {

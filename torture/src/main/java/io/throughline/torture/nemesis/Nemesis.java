@@ -76,6 +76,16 @@ public final class Nemesis {
 
     /** Returns when all rounds are done or it was stopped, and everything is healed. */
     public void run() throws InterruptedException {
+        try {
+            runRounds();
+        } catch (RuntimeException e) {
+            // The rounds have a thread of their own, so the shortened run would otherwise pass.
+            unrecovered.add("the faults ended early: " + e);
+            throw e;
+        }
+    }
+
+    private void runRounds() throws InterruptedException {
         for (int done = 0; done < rounds && stopped.getCount() > 0; done++) {
             for (Runnable task = betweenRounds.poll(); task != null; task = betweenRounds.poll()) {
                 task.run();
@@ -89,21 +99,9 @@ public final class Nemesis {
                     unrecovered.addAll(fault(step.fault()).awaitRecovery());
                 }
                 markMisses(firstEvent);
-                if (awaitWell(recovery).isEmpty()) {
-                    trouble.ends(clock.getAsLong());
-                }
+                awaitWell(recovery);
             }
         }
-    }
-
-    /**
-     * Waits once more for the grid after {@link #run}, and returns what still ails it. If the last round has given up waiting, its unrest
-     * lasts until this returns, because the clients go on working.
-     */
-    public List<String> finish(Duration patience) throws InterruptedException {
-        List<String> left = awaitWell(patience);
-        trouble.ends(clock.getAsLong());
-        return left;
     }
 
     /** Runs a task before the next round, if there is one. */
@@ -126,8 +124,9 @@ public final class Nemesis {
         return List.copyOf(unrecovered);
     }
 
-    /** The list is complete once {@link #finish} has returned. */
+    /** Call it after the clients have ended, because it also ends the unrest of a grid that never recovered. */
     public List<Unrest> unrest() {
+        trouble.ends(clock.getAsLong());
         return trouble.over();
     }
 
@@ -215,8 +214,8 @@ public final class Nemesis {
         return fault;
     }
 
-    /** Also when it is stopped meanwhile: until then the grid has no peace. */
-    private List<String> awaitWell(Duration patience) throws InterruptedException {
+    /** Waits even after {@link #stop}, and returns what still ails the grid. The unrest ends only if nothing does. */
+    public List<String> awaitWell(Duration patience) throws InterruptedException {
         long begun = System.nanoTime();
         Duration next = LONG;
         for (List<String> left = ailments.get(); !left.isEmpty(); left = ailments.get()) {
@@ -232,6 +231,7 @@ public final class Nemesis {
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
+        trouble.ends(clock.getAsLong());
         return List.of();
     }
 }

@@ -1,6 +1,7 @@
 package io.throughline.torture.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.throughline.torture.history.Fault;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class NemesisTest {
@@ -103,21 +106,34 @@ final class NemesisTest {
         assertThat(unrest.ended()).isGreaterThan(event.ended());
     }
 
-    @Test
-    void the_last_unrest_lasts_until_a_late_recovery() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_last_unrest_lasts_until_a_late_recovery_or_else_to_the_end(boolean recovers) throws InterruptedException {
         AtomicInteger looks = new AtomicInteger();
         Nemesis nemesis = new Nemesis(
                 new Schedule(1, List.of(FaultName.RESTART_ALL)),
                 1,
                 Map.of(FaultName.RESTART_ALL, fault),
                 () -> looks.incrementAndGet() < 4 ? List.of("member-1 is down") : List.of(),
-                Duration.ZERO,
+                Duration.ofNanos(-1),
                 looks::get,
                 said::add);
         nemesis.run();
 
-        assertThat(nemesis.finish(Duration.ofMinutes(1))).isEmpty();
-        assertThat(nemesis.unrest()).extracting(Nemesis.Unrest::ended).containsExactly(4L);
+        assertThat(nemesis.awaitWell(Duration.ofMinutes(recovers ? 1 : -1))).hasSize(recovers ? 0 : 1);
+        looks.set(9);
+        assertThat(nemesis.unrest()).extracting(Nemesis.Unrest::ended).containsExactly(recovers ? 4L : 9L);
+    }
+
+    @Test
+    void an_exception_that_ends_the_rounds_is_reported() {
+        Nemesis nemesis = nemesis(FaultName.KILL_MEMBER, 1, () -> true);
+        nemesis.betweenRounds(() -> {
+            throw new IllegalStateException("it broke");
+        });
+
+        assertThatIllegalStateException().isThrownBy(nemesis::run);
+        assertThat(nemesis.unrecovered()).singleElement().asString().contains("it broke");
     }
 
     @Test
