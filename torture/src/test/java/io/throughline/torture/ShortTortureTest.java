@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The torture as a build can afford it: one seed, each fault that this machine allows once. */
@@ -22,7 +23,9 @@ final class ShortTortureTest {
     @TempDir
     private Path folder;
 
+    /** On two slow cores, each restarted member needs over two minutes to get its partitions, even at this pace. */
     @Test
+    @Timeout(1800)
     void each_fault_once_and_every_promise_kept() throws Exception {
         // Those that follow are aimed at one mechanism each: SabotageTrial has them.
         List<String> faults = EnumSet.range(FaultName.KILL_MEMBER, FaultName.CLOCK).stream()
@@ -32,8 +35,7 @@ final class ShortTortureTest {
         Path page = folder.resolve("torture.html");
         JsonNode report = Tortures.passed(
                 "--once",
-                "--seconds=600",
-                // At the default rate, a restarted member needs minutes to get its partitions on two cores.
+                "--seconds=1200",
                 "--pause=250",
                 "--seed=" + SEED,
                 "--key-format=long",
