@@ -132,8 +132,7 @@ final class Run {
         }
         return !call.isEntryProcessorOffloadable()
                 && !nestedCalls.areExpectedOf(call.getEntryProcessor())
-                && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call)
-                && !core.member().engine().getOperationService().isCallTimedOut(operation);
+                && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call);
     }
 
     private QueuedCall callOf(MapOperation admitted) {

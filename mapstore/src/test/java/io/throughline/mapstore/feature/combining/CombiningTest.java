@@ -30,9 +30,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -79,6 +81,7 @@ class CombiningTest {
 
     private final List<CompletableFuture<?>> calls = new ArrayList<>();
     private final List<String> events = new CopyOnWriteArrayList<>();
+    private final Set<Integer> usedPartitions = new HashSet<>();
     private EmbeddedGrid grid;
     private HazelcastInstance client;
     private DirectGrid direct;
@@ -106,7 +109,10 @@ class CombiningTest {
 
     @BeforeEach
     void aKeyWhoseWritesCombine() {
-        key = Partitions.newKey(grid.member(0));
+        // For two write timeouts after a test has interrupted a partition, its refusals are reported as unknown.
+        do {
+            key = Partitions.newKey(client);
+        } while (!usedPartitions.add(Partitions.of(client, key)));
         owner = grid.ownersOf(key).get(0);
         neighbour = Partitions.neighbourOf(owner, key);
         double before = grid.combinedWrites();
@@ -277,9 +283,54 @@ class CombiningTest {
         assertThat(kv.get(key)).isEqualTo("ab");
     }
 
-    /** Hazelcast's InvocationMonitor would itself fail a much older call, because its heartbeats seem to be missing. */
+    /** This stands for a long pause of the member between CallTimeouts and Hazelcast's own check. */
     static void exceedCallTimeout(Operation operation) {
-        OperationAccessor.setInvocationTime(operation, operation.getInvocationTime() - operation.getCallTimeout() - 1);
+        OperationAccessor.setCallTimeout(operation, -PATIENCE.toMillis());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void calls_that_wait_for_longer_than_the_call_timeout_keep_their_order_and_share_a_commit(boolean embedded) {
+        IMap<String, String> map =
+                embedded ? grid.member(owner == grid.member(0) ? 1 : 0).getMap("kv") : kv;
+        double before = grid.combinedWrites();
+        queued(() -> {
+            Partitions.awaitOperations(owner, key, 1);
+            List<CompletionStage<?>> sent =
+                    new ArrayList<>(List.of(map.putAsync(key, "a"), map.getAsync(key), map.putAsync(key, "b")));
+            ageQueue(4);
+            sent.add(map.putAsync(key, "c"));
+            Partitions.awaitOperations(owner, key, 5);
+            return sent;
+        });
+
+        assertThat(answers()).containsExactly("x", "a", "a", "b");
+        assertThat(row(key)).isEqualTo("c");
+        assertThat(grid.combinedWrites() - before).isEqualTo(2);
+    }
+
+    @Test
+    void a_call_that_hazelcast_would_not_send_again_still_ends_after_the_call_timeout() {
+        queued(() -> {
+            Partitions.awaitOperations(owner, key, 1);
+            CompletionStage<?> sent = kv.putAllAsync(Map.of(key, "a"));
+            ageQueue(2);
+            return List.of(sent.handle((answer, error) -> error));
+        });
+
+        assertThat(answers().get(0)).contains("OperationTimeoutException");
+        assertThat(row(key)).isEqualTo("x");
+    }
+
+    /** Hazelcast's InvocationMonitor would itself fail much older calls, because their heartbeats seem to be missing. */
+    private void ageQueue(int length) {
+        Partitions.awaitOperations(owner, key, length);
+        Partitions.onPartitionThread(owner, key, store -> {
+            for (Operation call : store.getOffloadedOperations()) {
+                OperationAccessor.setInvocationTime(call, call.getInvocationTime() - call.getCallTimeout() - 1);
+            }
+            return true;
+        });
     }
 
     @Test

@@ -48,6 +48,7 @@ final class Corrections {
     static Step<?> firstStep(Step<?> hazelcasts, State state) {
         GridRecordStore records = GridRecordStore.of(state);
         records.turnBegins(state.getNow());
+        CallTimeouts.renew(state.getOperation());
         Route corrected = records.route(routeOf(state), state);
         Route route =
                 PrematureDelete.leftOut(RowDecides.around(InterceptorRoute.after(corrected, state), state), state);
