@@ -10,6 +10,8 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.operationparker.impl.OperationParkerImpl;
+import com.hazelcast.spi.impl.operationservice.Operation;
+import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
 import java.time.Duration;
@@ -70,6 +72,17 @@ public final class Partitions {
                                 owner,
                                 key,
                                 store -> store.getOffloadedOperations().size() + parked(owner)));
+    }
+
+    /** Puts the queued calls just past their timeout. Hazelcast would fail much older ones, whose heartbeats seem to be missing. */
+    public static void ageQueue(HazelcastInstance owner, String key, int length) {
+        awaitOperations(owner, key, length);
+        onPartitionThread(owner, key, store -> {
+            for (Operation call : store.getOffloadedOperations()) {
+                OperationAccessor.setInvocationTime(call, call.getInvocationTime() - call.getCallTimeout() - 1);
+            }
+            return true;
+        });
     }
 
     /** Returns how many operations the member has run in a key's partition, for any map. */

@@ -13,6 +13,7 @@ import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationResponseHandler;
 import io.throughline.mapstore.batch.BeginAgainException;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.correction.record.CallTimeouts;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.correction.record.InputCheck;
 import io.throughline.mapstore.hazelcast.shared.ResumableStore;
@@ -132,7 +133,8 @@ final class Run {
         }
         return !call.isEntryProcessorOffloadable()
                 && !nestedCalls.areExpectedOf(call.getEntryProcessor())
-                && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call);
+                && InputCheck.hasOwnTypes(call.getKey(), call.getNewValue(), call)
+                && !CallTimeouts.isOver(operation);
     }
 
     private QueuedCall callOf(MapOperation admitted) {

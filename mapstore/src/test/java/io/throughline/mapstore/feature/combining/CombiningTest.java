@@ -110,9 +110,11 @@ class CombiningTest {
     @BeforeEach
     void aKeyWhoseWritesCombine() {
         // For two write timeouts after a test has interrupted a partition, its refusals are reported as unknown.
-        do {
-            key = Partitions.newKey(client);
-        } while (!usedPartitions.add(Partitions.of(client, key)));
+        key = Stream.generate(() -> Partitions.newKey(client))
+                .limit(1_000)
+                .filter(each -> usedPartitions.add(Partitions.of(client, each)))
+                .findFirst()
+                .orElseThrow();
         owner = grid.ownersOf(key).get(0);
         neighbour = Partitions.neighbourOf(owner, key);
         double before = grid.combinedWrites();
@@ -298,7 +300,7 @@ class CombiningTest {
             Partitions.awaitOperations(owner, key, 1);
             List<CompletionStage<?>> sent =
                     new ArrayList<>(List.of(map.putAsync(key, "a"), map.getAsync(key), map.putAsync(key, "b")));
-            ageQueue(4);
+            Partitions.ageQueue(owner, key, 4);
             sent.add(map.putAsync(key, "c"));
             Partitions.awaitOperations(owner, key, 5);
             return sent;
@@ -314,23 +316,12 @@ class CombiningTest {
         queued(() -> {
             Partitions.awaitOperations(owner, key, 1);
             CompletionStage<?> sent = kv.putAllAsync(Map.of(key, "a"));
-            ageQueue(2);
+            Partitions.ageQueue(owner, key, 2);
             return List.of(sent.handle((answer, error) -> error));
         });
 
         assertThat(answers().get(0)).contains("OperationTimeoutException");
         assertThat(row(key)).isEqualTo("x");
-    }
-
-    /** Hazelcast's InvocationMonitor would itself fail much older calls, because their heartbeats seem to be missing. */
-    private void ageQueue(int length) {
-        Partitions.awaitOperations(owner, key, length);
-        Partitions.onPartitionThread(owner, key, store -> {
-            for (Operation call : store.getOffloadedOperations()) {
-                OperationAccessor.setInvocationTime(call, call.getInvocationTime() - call.getCallTimeout() - 1);
-            }
-            return true;
-        });
     }
 
     @Test
