@@ -25,6 +25,7 @@ final class Judgement {
     /** After these, or while these last, partitions change their owners. */
     private static final Set<FaultName> MOVING = EnumSet.of(
             FaultName.KILL_MEMBER,
+            FaultName.KILL_LOCKED,
             FaultName.STALL_MEMBER,
             FaultName.REPLACE_WRITER,
             FaultName.PROMOTE_STALLED,

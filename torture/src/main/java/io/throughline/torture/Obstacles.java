@@ -30,6 +30,8 @@ final class Obstacles {
                     DISABLE_TRIGGERS,
                     DROP_TRIGGERS,
                     RESTORE_SHARD,
+                    HOLD_BYTES,
+                    KILL_LOCKED,
                     PAUSE_REPLAY -> Optional.empty();
             case FILL_DISK -> SmallDisk.obstacle();
             case CLOCK ->

@@ -123,7 +123,7 @@ final class Roster {
     private Seat resilient(boolean nearCache) {
         HazelcastInstance client = connect(config(TortureUser.RESILIENT), nearCache);
         ResilientGrid resilient =
-                ResilientGrid.open(client, grid.local().directory().throughlineYaml(), sharedCommits.newRegistry());
+                ResilientGrid.open(client, grid.clientLinks().throughlineYaml(), sharedCommits.newRegistry());
         return Seat.of(new LocalClient(
                 nextNumber(nearCache),
                 ClientKind.RESILIENT,

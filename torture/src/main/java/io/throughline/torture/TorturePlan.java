@@ -72,6 +72,7 @@ record TorturePlan(
         return new Worker.Job(
                 Workload.of(kind).stream()
                         .filter(workload -> keys.contains(workload) && !workload.hasOnlyBurstsOf(kind))
+                        .filter(workload -> !workload.isScripted())
                         .toList(),
                 ttl,
                 kind == ClientKind.SQL ? SQL_PAUSE : pause,
@@ -95,6 +96,12 @@ record TorturePlan(
         return nearCache && NEAR_CACHING.contains(kind) && clients.indexOf(kind) == index;
     }
 
+    boolean hasScripts() {
+        return keys.stream().anyMatch(Workload::isScripted)
+                || faults.contains(FaultName.HOLD_BYTES)
+                || faults.contains(FaultName.KILL_LOCKED);
+    }
+
     /** The seed chooses it, unless {@code keep-for} rules out the standbys. */
     ReadFrom readFrom() {
         List<ReadFrom> all = List.of(ReadFrom.values());
@@ -104,6 +111,7 @@ record TorturePlan(
     TortureNeeds needs() {
         return new TortureNeeds(
                 faults.contains(FaultName.CUT_NETWORK) || faults.contains(FaultName.CUT_LINK),
+                faults.contains(FaultName.HOLD_BYTES),
                 faults.contains(FaultName.FILL_DISK),
                 faults.contains(FaultName.CLOCK),
                 readFrom(),

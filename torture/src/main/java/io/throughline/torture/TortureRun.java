@@ -22,11 +22,13 @@ import io.throughline.torture.moves.Moves;
 import io.throughline.torture.nemesis.Faults;
 import io.throughline.torture.nemesis.Nemesis;
 import io.throughline.torture.nemesis.Schedule;
+import io.throughline.torture.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -58,6 +60,7 @@ final class TortureRun {
     private final SharedCommits sharedCommits = new SharedCommits();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Crew crew = new Crew(ANSWERED_WITHIN);
+    private final Scripts scripts = new Scripts(recorder, ended);
 
     /**
      * @param say told what happens, a line each
@@ -97,6 +100,9 @@ final class TortureRun {
             openClients(roster, clock);
             awaitWell(health);
             crew.start();
+            plan.keys().stream()
+                    .filter(Workload::isScripted)
+                    .forEach(kind -> kind.play(scripts, new Random(plan.seed())));
             Optional<Nemesis> nemesis = nemesis(grid, health, clock);
             if (plan.moves()) {
                 moves.start(nemesis.isPresent() ? nemesis.get()::betweenRounds : Runnable::run);
@@ -115,7 +121,9 @@ final class TortureRun {
             List<String> unrecovered =
                     new ArrayList<>(nemesis.map(Nemesis::unrecovered).orElse(List.of()));
             unrecovered.addAll(moves.finish());
-            List<String> unanswered = endClients();
+            ended.countDown();
+            List<String> unanswered = new ArrayList<>(scripts.end(ANSWERED_WITHIN));
+            unanswered.addAll(endClients());
             say.accept("Reading the rows of every node …");
             FinalRows rows = FinalRows.read(
                     CurrentShards.of(grid.config()), new RowDecoder(plan.formats(), keys), PATIENCE, clock::now);
@@ -157,7 +165,7 @@ final class TortureRun {
         return Optional.of(new Nemesis(
                 new Schedule(plan.seed(), plan.faults()),
                 plan.once() ? plan.faults().size() : Integer.MAX_VALUE,
-                Faults.of(grid, plan.faults(), MapName.KV.text(), keys, clock::now),
+                Faults.of(grid, plan.faults(), MapName.KV.text(), keys, scripts, clock::now),
                 health,
                 RECOVERY,
                 clock::now,
@@ -185,6 +193,14 @@ final class TortureRun {
                 workers.add(new Worker(seat, jobs.get(thread), thread, seed, recorder, clock, ended));
             }
             crew.add(kind.name(), seat, workers);
+            if (kind == ClientKind.RESILIENT || kind == ClientKind.PYTHON) {
+                scripts.useResilient(seat);
+            }
+        }
+        if (plan.hasScripts()) {
+            Seat seat = new KeyedSeat(roster.open(ClientKind.PLAIN, false), keys);
+            crew.add("scripts", seat, List.of());
+            scripts.useStock(seat);
         }
     }
 

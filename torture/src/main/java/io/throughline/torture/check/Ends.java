@@ -2,7 +2,9 @@ package io.throughline.torture.check;
 
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.OwnTimes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +36,12 @@ final class Ends {
 
     Ends(List<Operation> history) {
         for (Operation operation : history) {
-            if (operation.action() instanceof Action.Put put) {
+            if (operation.call() == Call.SET_MAX_IDLE && operation.action() instanceof Action.Put idle) {
+                // Each read moves this end.
+                ends.put(
+                        State.of(idle.value()),
+                        new End(operation.invoked() + OwnTimes.MAX_IDLE - TOLERANCE, Step.NEVER_OVER));
+            } else if (operation.action() instanceof Action.Put put) {
                 add(operation, put.value(), put.ttlMillis());
             } else if (operation.action() instanceof Action.ReplaceIfSame replace) {
                 add(operation, replace.value(), replace.ttlMillis());

@@ -63,7 +63,7 @@ public record Children(String python, Path folder, ValueTexts values) {
         List<String> command = new ArrayList<>(List.of(
                 python,
                 script().toString(),
-                grid.local().directory().throughlineYaml().toString(),
+                grid.clientLinks().throughlineYaml().toString(),
                 Long.toString(clock.origin()),
                 values.name(),
                 grid.isSecure()

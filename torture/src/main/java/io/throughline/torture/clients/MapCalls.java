@@ -8,6 +8,7 @@ import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Masks;
+import io.throughline.torture.history.OwnTimes;
 import io.throughline.torture.history.Request;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public final class MapCalls implements GridCalls {
             case PIPELINED -> send(request).get().actions();
             case GET_ALL -> getAll(request);
             case PUT_ALL -> putAll(request);
+            case PUT_ALL_DIRECT -> throw new IllegalArgumentException("only the resilient map has putAllDirect");
             case REMOVE_ALL -> removeAll(request);
             case EXECUTE_ON_KEY -> Map.of(name, map.executeOnKey(key, new ActionProcessor(request.actions(), values)));
             case EXECUTE_ON_KEYS -> executeOnKeys(request);
@@ -83,6 +85,28 @@ public final class MapCalls implements GridCalls {
             case XA_TRANSACTION, ONE_PHASE_XA_TRANSACTION -> locking.xaTransaction(request);
             case DESTROY -> {
                 map.destroy();
+                yield request.actions();
+            }
+            case TAKE_LOCK -> {
+                map.lock(key);
+                yield request.actions();
+            }
+            case RELEASE_LOCK -> {
+                map.unlock(key);
+                yield request.actions();
+            }
+            case SET_MAX_IDLE -> {
+                map.set(
+                        key,
+                        values.value(((Action.Put) action).value()),
+                        0,
+                        TimeUnit.SECONDS,
+                        OwnTimes.MAX_IDLE,
+                        TimeUnit.NANOSECONDS);
+                yield request.actions();
+            }
+            case SET_LASTING -> {
+                map.set(key, values.value(((Action.Put) action).value()), OwnTimes.LASTING, TimeUnit.NANOSECONDS);
                 yield request.actions();
             }
             case SET_TTL -> {

@@ -32,7 +32,7 @@ public final class ResilientCalls implements GridCalls {
     public Done call(Request request) {
         if (request.call() == Call.GET_ALL) {
             return getAll(request);
-        } else if (request.call() == Call.PUT_ALL) {
+        } else if (request.call() == Call.PUT_ALL || request.call() == Call.PUT_ALL_DIRECT) {
             return putAll(request);
         }
         String name = request.key();
@@ -99,7 +99,8 @@ public final class ResilientCalls implements GridCalls {
         Map<Object, Object> entries = new HashMap<>();
         request.actions()
                 .forEach((name, put) -> entries.put(KeyTexts.key(name), values.value(((Action.Put) put).value())));
-        return new Done(request.actions(), map.putAll(entries).containsValue(ServedBy.SHARD));
+        Map<Object, ServedBy> served = request.call() == Call.PUT_ALL ? map.putAll(entries) : map.putAllDirect(entries);
+        return new Done(request.actions(), served.containsValue(ServedBy.SHARD));
     }
 
     private Decision<Object> decided(Object key, Action.ReplaceIfSame replace) {

@@ -142,7 +142,9 @@ public record FinalRows(List<NodeRows> nodes, List<String> missed, long readAt) 
             BiConsumer<String, Instant> ends)
             throws SQLException {
         RowDecoder decoder = ofRun.of(map);
-        String endColumn = map == MapName.TIMED || map == MapName.HOT_PLAIN ? "expires_at" : "NULL::timestamptz";
+        String endColumn = map == MapName.TIMED || map == MapName.PLAIN || map == MapName.HOT_PLAIN
+                ? "expires_at"
+                : "NULL::timestamptz";
         String table =
                 map == MapName.ORDERS ? OrdersTable.entries(ofRun.formats().keys()) : map.text() + ".entries";
         String served = map != MapName.ORDERS && RoutesTable.read(connection).isPresent() ? SERVED : "true";

@@ -40,6 +40,7 @@ public final class TortureGrid implements AutoCloseable {
     private final @Nullable SmallDisks disks;
     private final FailoverWatch failovers;
     private final GridWatch watch;
+    private final ClientLinks clientLinks;
     private final List<ShardConfig> shards;
     private final Map<TortureUser, GridLogin> logins;
 
@@ -47,6 +48,7 @@ public final class TortureGrid implements AutoCloseable {
             LocalGrid local,
             TortureSite site,
             @Nullable SmallDisks disks,
+            boolean withLinks,
             Map<TortureUser, GridLogin> logins,
             Progress progress) {
         this.logins = logins;
@@ -54,6 +56,8 @@ public final class TortureGrid implements AutoCloseable {
         this.site = site;
         this.shards = new CopyOnWriteArrayList<>(config().shards());
         this.disks = disks;
+        Path ofMembers = local.directory().throughlineYaml();
+        this.clientLinks = withLinks ? ClientLinks.before(shards, ofMembers) : new ClientLinks(ofMembers, List.of());
         this.failovers = local.shards().watch();
         this.watch = local.watch(progress);
     }
@@ -73,7 +77,12 @@ public final class TortureGrid implements AutoCloseable {
                 Map<TortureUser, GridLogin> logins =
                         needs.secure() ? addUsers(local.directory().throughlineYaml()) : Map.of();
                 return new TortureGrid(
-                        local, site, needs.disks() ? SmallDisks.under(local.shards()) : null, logins, progress);
+                        local,
+                        site,
+                        needs.disks() ? SmallDisks.under(local.shards()) : null,
+                        needs.links(),
+                        logins,
+                        progress);
             } catch (RuntimeException e) {
                 local.close();
                 throw e;
@@ -133,6 +142,10 @@ public final class TortureGrid implements AutoCloseable {
 
     public OwnerConnections owner() {
         return new OwnerConnections(local.directory());
+    }
+
+    public ClientLinks clientLinks() {
+        return clientLinks;
     }
 
     public Path clientYaml() {
@@ -212,6 +225,7 @@ public final class TortureGrid implements AutoCloseable {
     public void close() {
         watch.close();
         failovers.close();
+        clientLinks.close();
         site.network().ifPresent(MemberNetwork::heal);
         local.close();
         disks().ifPresent(SmallDisks::close);

@@ -8,6 +8,7 @@ import java.time.Duration;
  * What a grid has to have so that it can be struck by some faults.
  *
  * @param network between the members, that can be cut
+ * @param links between the resilient clients and the shards, that can hold bytes back
  * @param disks small ones of their own beneath a shard's nodes
  * @param clocks of members, that can be set
  * @param readFrom whom its members ask after a miss
@@ -18,6 +19,7 @@ import java.time.Duration;
  */
 public record TortureNeeds(
         boolean network,
+        boolean links,
         boolean disks,
         boolean clocks,
         ReadFrom readFrom,

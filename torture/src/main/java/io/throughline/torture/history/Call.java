@@ -8,6 +8,7 @@ public enum Call {
     PIPELINED("pipelined", true),
     GET_ALL("getAll", false),
     PUT_ALL("putAll", false),
+    PUT_ALL_DIRECT("putAllDirect", false),
     REMOVE_ALL("removeAll", true),
     EXECUTE_ON_KEY("executeOnKey", true),
     EXECUTE_ON_KEYS("executeOnKeys", true),
@@ -17,12 +18,19 @@ public enum Call {
     /** {@code lock}, {@code get}, {@code set} and {@code unlock}. */
     LOCK("lock", false),
     TRY_LOCK("tryLock", false),
+    /** Takes a lock, which its thread holds through other calls. */
+    TAKE_LOCK("take lock", true),
+    RELEASE_LOCK("release lock", true),
     TRANSACTION("transaction", true),
     ONE_PHASE_TRANSACTION("one-phase transaction", true),
     XA_TRANSACTION("XA transaction", true),
     ONE_PHASE_XA_TRANSACTION("one-phase XA transaction", true),
     /** A transaction that writes and is rolled back. */
     ROLLBACK("rollback", false),
+    /** A {@code set} with {@link OwnTimes#MAX_IDLE} on a plain map. */
+    SET_MAX_IDLE("with max-idle", true),
+    /** A {@code set} with the time to live {@link OwnTimes#LASTING} on a cache map, whose row does not expire. */
+    SET_LASTING("with a long time in memory", true),
     SET_TTL("setTtl", true),
     EVICT("evict", true),
     /** Destroys the whole map, which keeps its rows. */

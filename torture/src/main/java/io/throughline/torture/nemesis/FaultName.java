@@ -56,7 +56,17 @@ public enum FaultName {
             "restore-shard",
             0,
             0,
-            "with --keep-for: a primary is restored from a base backup, which erases the notes of its change feed");
+            "with --keep-for: a primary is restored from a base backup, which erases the notes of its change feed"),
+    HOLD_BYTES(
+            "hold-bytes",
+            18,
+            22,
+            "what resilient clients send to a shard arrives only when their writes have failed and later ones are stored"),
+    KILL_LOCKED(
+            "kill-locked",
+            16,
+            18,
+            "a client locks keys that were written directly, and holds them through SIGKILL to a member");
 
     private final String text;
     private final int shortestSeconds;

@@ -4,6 +4,7 @@ import io.throughline.cli.LocalGrid;
 import io.throughline.localmembers.MemberNetwork;
 import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.grid.TortureGrid;
+import io.throughline.torture.workload.Stage;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +21,14 @@ public final class Faults {
      * @throws IllegalArgumentException if the grid isn't made for one of them
      */
     public static Map<FaultName, FaultInjector> of(
-            TortureGrid torture, List<FaultName> names, String map, KeyTable keys, LongSupplier clock) {
+            TortureGrid torture, List<FaultName> names, String map, KeyTable keys, Stage stage, LongSupplier clock) {
         Map<FaultName, FaultInjector> faults = new EnumMap<>(FaultName.class);
-        names.forEach(name -> faults.put(name, fault(torture, name, map, keys, clock)));
+        names.forEach(name -> faults.put(name, fault(torture, name, map, keys, stage, clock)));
         return faults;
     }
 
     private static FaultInjector fault(
-            TortureGrid torture, FaultName name, String map, KeyTable keys, LongSupplier clock) {
+            TortureGrid torture, FaultName name, String map, KeyTable keys, Stage stage, LongSupplier clock) {
         LocalGrid grid = torture.local();
         return switch (name) {
             case KILL_MEMBER -> MemberFault.kill(grid);
@@ -41,6 +42,8 @@ public final class Faults {
             case REPLACE_WRITER -> new ReplaceWriter(grid);
             case PROMOTE_STALLED -> new PromoteStalled(grid);
             case LOCK_KEYS -> new LockKeys(torture, map, keys, clock);
+            case KILL_LOCKED -> new KillLocked(grid, stage);
+            case HOLD_BYTES -> new HoldBytes(torture.clientLinks().links(), stage);
             case CUT_NETWORK -> new CutNetwork(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
             case CUT_LINK -> new CutLink(network(torture), TortureGrid.MEMBERS + 1, TortureGrid.MEMBERS);
             case CUT_FEED -> new CutFeed(torture);

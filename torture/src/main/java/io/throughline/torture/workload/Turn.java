@@ -192,13 +192,22 @@ enum Turn {
             int dice = random.nextInt(100);
             if (dice < 45) {
                 hands.perform(Request.ofEach(Call.GET_ALL, keys, () -> new Action.Get(null)));
-            } else if (dice < 75) {
+            } else if (dice < 55) {
+                hands.perform(Request.ofEach(Call.PUT_ALL_DIRECT, keys, () -> new Action.Put(fresh.get())));
+            } else if (dice < 80) {
                 hands.perform(Request.ofEach(Call.PUT_ALL, keys, () -> new Action.Put(fresh.get())));
             } else {
                 UNCONDITIONAL.take(hands, keys.get(random.nextInt(keys.size())), random, fresh);
             }
         }
     },
+    PUT_DIRECT {
+        @Override
+        void take(Hands hands, String key, Random random, Supplier<String> fresh) {
+            hands.perform(new Request(Call.PUT_ALL_DIRECT, Map.of(key, new Action.Put(fresh.get()))));
+        }
+    },
+
     /** Deletes a key of a plain map by {@code evict}. */
     EVICT {
         @Override

@@ -66,6 +66,12 @@ public enum Workload {
     SHARED_PLAIN("plain-mixed", Circle.ALL, Turn.UNCONDITIONAL, MapName.PLAIN),
     PLAIN_ONCE("plain-once", Circle.ALL, Turn.ONCE, MapName.PLAIN),
     PLAIN_BULK("plain-bulk", Circle.CACHE, Turn.PLAIN, MapName.PLAIN),
+    /** A client listens to the plain map, and has a query cache of it. These keys are soon left alone, so that the cache must catch up. */
+    WATCHED("watched", Circle.ALL, Turn.WRITE, MapName.PLAIN),
+    /** Only {@link OwnTimeScripts} use these two kinds. */
+    IDLE("idle", Circle.ALL, Turn.READ, MapName.PLAIN),
+    /** A long time to live changes how its whole partition is evicted, so these entries stay out of the map with the default settings. */
+    LASTING("lasting", Circle.ALL, Turn.READ, MapName.CARTS),
     DESTROYED("destroyed", Circle.CACHE, Turn.DESTROYED, MapName.DESTROYED),
     /** Here the row decides, so a program that adds by SQL can take part. */
     TABLE_COUNTER("table-count", Circle.ROW, Turn.INCREMENT, MapName.ORDERS),
@@ -78,6 +84,7 @@ public enum Workload {
 
     private static final long GENERATION_NANOS = 20_000_000_000L;
 
+    private static final long WATCHED_GENERATION_NANOS = 5_000_000_000L;
     private static final long CLAIMS_NANOS = 50_000_000L;
 
     /** A member that is silent is replaced by then, and what it had on its way may still come. */
@@ -172,6 +179,24 @@ public enum Workload {
         return map.hasHotKeys() || GROUPED.contains(turn);
     }
 
+    /** Whether a script uses these keys, in place of the clients' random turns. */
+    public boolean isScripted() {
+        return this == IDLE || this == LASTING;
+    }
+
+    /** Starts the script of these keys, which repeats until the run ends. */
+    public void play(Stage stage, Random random) {
+        stage.play(prefix, () -> {
+            while (stage.pause(Duration.ZERO)) {
+                if (this == IDLE) {
+                    OwnTimeScripts.idle(stage);
+                } else {
+                    OwnTimeScripts.lasting(stage, random);
+                }
+            }
+        });
+    }
+
     /** Whether this kind of client sends bursts of pipelined calls to these keys. */
     public boolean hasBurstsOf(ClientKind kind) {
         return (map.hasHotKeys() && Circle.CACHE.takes(kind)) || hasOnlyBurstsOf(kind);
@@ -199,6 +224,9 @@ public enum Workload {
         }
         if (map.hasHotKeys()) {
             return HotKeys.group(prefix, now, random);
+        }
+        if (this == WATCHED) {
+            return prefix + "-" + now / WATCHED_GENERATION_NANOS + "-" + slot;
         }
         if (this == ROUTED) {
             return lasting(slot, now).replaceFirst("-", "@");
@@ -256,6 +284,9 @@ public enum Workload {
         }
         if (map.hasHotKeys() && !hasBurstsOf(kind)) {
             return Turn.HOT_READ;
+        }
+        if (this == WATCHED && Circle.SHARD.takes(kind) && random.nextBoolean()) {
+            return Turn.PUT_DIRECT;
         }
         if (this == SHARED_PLAIN && Circle.CACHE.takes(kind) && random.nextInt(EVICT_EVERY) == 0) {
             return Turn.EVICT;

@@ -135,9 +135,11 @@ class Calls:
             for key, action in by_key.items():
                 action["seen"] = text_of(key, readings[key].value)
             return any(is_direct(reading.served_by) for reading in readings.values())
-        if call == "PUT_ALL":
-            entries = {key: self._value_of(action["value"]) for key, action in by_key.items()}
-            return any(map(is_direct, self._maps[map_name].put_all(entries).values()))
+        if call in ("PUT_ALL", "PUT_ALL_DIRECT"):
+            value_of = order_put if map_name == "ORDERS" else self._value_of
+            put_all = self._maps[map_name].put_all if call == "PUT_ALL" else self._maps[map_name].put_all_direct
+            entries = {key: value_of(action["value"]) for key, action in by_key.items()}
+            return any(map(is_direct, put_all(entries).values()))
         [(key, action)] = by_key.items()
         action.update(self._call(map_name, key, action))
         return action.pop("direct")
