@@ -122,7 +122,7 @@ class EnabledNearCacheTest {
         try {
             other.lock(key);
             CompletableFuture<ServedBy> put = kv.putAsync(key, "new").toCompletableFuture();
-            kv.get(key);
+            CompletableFuture.runAsync(() -> kv.get(key)).join(); // This thread's get would wait for its put.
             other.unlock(key);
             put.join();
 

@@ -43,6 +43,9 @@ final class Fallbacks implements AutoCloseable {
     private final ExecutorService completions = newPool("throughline-client", CORES);
     private final ExecutorService deserializers = newPool("throughline-client-deserializer", CORES);
     private final ExecutorService blockingCalls = newPool("throughline-client-call", BLOCKING_CALLS);
+    private final ExecutorService turns = newPoolOfTurns();
+    private final KeyOrder order;
+    private volatile boolean closed;
 
     Fallbacks(HazelcastInstance hazelcast, DirectGrid shards, MeterRegistry registry) {
         this.config = shards.config().fallback();
@@ -52,6 +55,8 @@ final class Fallbacks implements AutoCloseable {
                 shards.config().attempts().maxClockSkew().dividedBy(2)));
         this.shards = shards;
         this.lanes = new DirectLanes(config);
+        // A stock client's writes would wait at the member, so the same number may wait here.
+        this.order = new KeyOrder(shards.config().write().queueLimit(), config.cacheTimeout(), turns);
         this.breakers = new MemberBreakers(hazelcast);
         this.overlay = new Overlay(config.overlay());
         this.invalidations = new Invalidations(Evictor.of(hazelcast), overlay, timer);
@@ -70,7 +75,7 @@ final class Fallbacks implements AutoCloseable {
     }
 
     /** What comes after it was closed is run by whoever brings it: an outcome must not get lost. */
-    private static ExecutorService newPool(String name, int threads) {
+    private static ThreadPoolExecutor newPool(String name, int threads) {
         return new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -79,6 +84,14 @@ final class Fallbacks implements AutoCloseable {
                 new LinkedBlockingQueue<>(),
                 task -> daemon(task, name),
                 (task, closed) -> task.run());
+    }
+
+    /** This pool is never shut down, because writes that fail at once would then start each other on one stack. Its idle threads end. */
+    private static ExecutorService newPoolOfTurns() {
+        ThreadPoolExecutor pool = newPool("throughline-client-turn", CORES);
+        pool.setKeepAliveTime(1, TimeUnit.SECONDS);
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     private static ScheduledThreadPoolExecutor newTimer() {
@@ -102,7 +115,7 @@ final class Fallbacks implements AutoCloseable {
     }
 
     boolean isClosed() {
-        return timer.isShutdown();
+        return closed;
     }
 
     FallbackConfig config() {
@@ -115,6 +128,10 @@ final class Fallbacks implements AutoCloseable {
 
     MemberBreakers breakers() {
         return breakers;
+    }
+
+    KeyOrder order() {
+        return order;
     }
 
     Overlay overlay() {
@@ -173,6 +190,8 @@ final class Fallbacks implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
+        order.awaitIdle(config.cacheTimeout().plus(config.directTimeout()));
         timer.shutdown(); // what waits for the cache still goes to its shard in time
         try {
             Duration patience = config.cacheTimeout().plusSeconds(2);

@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import io.throughline.client.KeyOrder.Target;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
@@ -26,7 +27,9 @@ final class ManyPuts {
     /** The puts under way must be stored within {@code fallback.cache-timeout}, yet be enough to fill the members' commits. */
     private static final int PUTS_FOR_EACH_PLACE = 8;
 
+    private final String map;
     private final Fallbacks fallbacks;
+    private final List<Runnable> requestsForTurns = new ArrayList<>();
     private final List<ResilientPut> all = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
     private final Function<DirectOperation, Object> groupedBy;
@@ -34,18 +37,32 @@ final class ManyPuts {
     private final Map<Object, Group> filling = new HashMap<>();
 
     /** @param groupedBy must separate the shards at least */
-    ManyPuts(Fallbacks fallbacks, Function<DirectOperation, Object> groupedBy, Consumer<List<ResilientPut>> start) {
+    ManyPuts(
+            String map,
+            Fallbacks fallbacks,
+            Function<DirectOperation, Object> groupedBy,
+            Consumer<List<ResilientPut>> start) {
+        this.map = map;
         this.fallbacks = fallbacks;
         this.groupedBy = groupedBy;
         this.start = start;
     }
 
-    /** @param outcome may follow the put's own result by much, on a map with interceptors. The group keeps its place until then. */
-    void add(ResilientPut put, CompletableFuture<ServedBy> outcome) {
+    /**
+     * Returns the outcome for the caller.
+     *
+     * @param outcome may follow the put's own result by much, on a map with interceptors. The group keeps its place until then.
+     */
+    CompletableFuture<ServedBy> add(ResilientPut put, CompletableFuture<ServedBy> outcome) {
         DirectOperation operation = put.operation();
         Object name = groupedBy.apply(operation);
+        Target target = Target.of(map, operation);
         Group group = filling.get(name);
-        if (group == null || group.puts.size() == MOST_PUTS || group.bytes + operation.bytes() > MOST_BYTES) {
+        // Unequal objects, such as arrays, can be the same key. In one group they would wait for each other.
+        if (group == null
+                || group.puts.size() == MOST_PUTS
+                || group.bytes + operation.bytes() > MOST_BYTES
+                || group.turns.containsKey(target.key())) {
             group = new Group();
             filling.put(name, group);
             groups.add(group);
@@ -54,10 +71,23 @@ final class ManyPuts {
         group.puts.add(put);
         group.outcomes.add(outcome);
         group.bytes += operation.bytes();
+        CompletableFuture<Void> hasTurn = new CompletableFuture<>();
+        group.turns.put(target.key(), hasTurn);
+        CompletableFuture<ServedBy> ended = new CompletableFuture<>();
+        requestsForTurns.add(() -> Stages.whenDone(
+                fallbacks.order().write(target, KeyOrder.Kind.ONE_OF_MANY, turn -> {
+                    put.take(turn);
+                    hasTurn.complete(null);
+                    return outcome;
+                }),
+                (served, failure) -> Stages.complete(ended, served, failure)));
+        return ended;
     }
 
     /** Must be called once. Each put's result completes, also if it is never sent. */
     void start() {
+        requestsForTurns.forEach(Runnable::run);
+        requestsForTurns.clear();
         SideBySide<Group, Void> inTurn = new SideBySide<>(fallbacks, PUTS_FOR_EACH_PLACE);
         for (Group group : groups) {
             inTurn.add(group, group.puts.get(0).operation().shard(), group::start, group::refuse, group.weight());
@@ -83,6 +113,7 @@ final class ManyPuts {
 
         private final List<ResilientPut> puts = new ArrayList<>();
         private final List<CompletableFuture<ServedBy>> outcomes = new ArrayList<>();
+        private final Map<Object, CompletableFuture<Void>> turns = new HashMap<>();
         private long bytes;
 
         int weight() {
@@ -90,8 +121,11 @@ final class ManyPuts {
         }
 
         CompletableFuture<Void> start() {
-            start.accept(puts);
-            return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
+            return CompletableFuture.allOf(turns.values().toArray(CompletableFuture[]::new))
+                    .thenCompose(ready -> {
+                        start.accept(puts);
+                        return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new));
+                    });
         }
 
         /** Each put gets an error that names its own key. */

@@ -45,6 +45,7 @@ final class ManyReads<K, V> {
     private final SingleGet<V> singleGet;
     private final SideBySide<K, Reading<V>> singles;
     private final List<Wanted<V>> wanted = new ArrayList<>();
+    private final List<Wanted<V>> behindWrites = new ArrayList<>();
 
     ManyReads(
             String map,
@@ -67,6 +68,14 @@ final class ManyReads<K, V> {
         }
     }
 
+    /** Adds a key of which the calling thread has an unfinished write. */
+    void addBehindWrites(K key, DirectRead read) {
+        CompletableFuture<Reading<V>> result = singles.addForLater(key);
+        if (result != null) {
+            behindWrites.add(new Wanted<>(read, result));
+        }
+    }
+
     void add(K key, RefusedException refused) {
         singles.add(key, refused);
     }
@@ -78,6 +87,7 @@ final class ManyReads<K, V> {
     /** Must be called once. The results are in the order in which their keys were added. */
     Map<K, CompletableFuture<Reading<V>>> start() {
         Map<K, CompletableFuture<Reading<V>>> results = singles.start();
+        behindWrites.forEach(this::getAfterWrites);
         if (reader == null) {
             wanted.forEach(key -> getSingly(key, Duration.ZERO));
             return results;
@@ -95,6 +105,13 @@ final class ManyReads<K, V> {
         }
         members.values().forEach(member -> member.sendFrom(0));
         return results;
+    }
+
+    private void getAfterWrites(Wanted<V> key) {
+        var unused = fallbacks.order().read(KeyOrder.Target.of(map, key.read()), true, () -> {
+            getSingly(key, Duration.ZERO);
+            return key.result();
+        });
     }
 
     private void getSingly(Wanted<V> key, Duration waited) {

@@ -113,10 +113,19 @@ final class MemberBreakers {
         private final UUID member;
         private final long begun = System.nanoTime();
 
+        private boolean isShare;
+
         private Permit(CircuitBreaker breaker, UUID member) {
             this.breaker = breaker;
             this.state = breaker.getState();
             this.member = member;
+        }
+
+        /** Returns a permit for a call that travels with this one's. The breaker does not count it. */
+        Permit share() {
+            Permit share = new Permit(breaker, member);
+            share.isShare = true;
+            return share;
         }
 
         /** Each key of a message counts, or one slow key would weigh as much as all the others. */
@@ -161,7 +170,7 @@ final class MemberBreakers {
 
         /** What was asked before the breaker opened must not be taken for the answer to a probe. */
         private boolean counts() {
-            return breaker.getState() == state;
+            return !isShare && breaker.getState() == state;
         }
     }
 }

@@ -21,6 +21,7 @@ final class ResilientDecision {
     private final DirectOperation operation;
     private final @Nullable SentAttempt attempt;
     private final Fallbacks fallbacks;
+    private final Sending sinceCall;
     private final CompletableFuture<DirectOutcome> result = new CompletableFuture<>();
 
     /** @param attempt what was sent to a member before, and may still arrive */
@@ -29,10 +30,18 @@ final class ResilientDecision {
         this.operation = operation;
         this.attempt = attempt;
         this.fallbacks = fallbacks;
+        this.sinceCall = new Sending(fallbacks.config().directTimeout());
     }
 
     CompletableFuture<DirectOutcome> start() {
-        Sending sending = new Sending(fallbacks.config().directTimeout());
+        return startIn(Turn.atOnce());
+    }
+
+    CompletableFuture<DirectOutcome> startIn(Turn turn) {
+        if (turn.hasWaited()) {
+            operation.takeTurn(null);
+        }
+        Sending sending = turn.timeOf(sinceCall);
         Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
             if (failure != null) {
                 if (!Fallbacks.wasNotLetIn(failure)) {
@@ -40,7 +49,7 @@ final class ResilientDecision {
                 }
                 result.completeExceptionally(failure);
             } else if (outcome.applied()) {
-                tellTheCache(outcome, fallbacks.quick(sending.turnNanos()));
+                tellTheCache(turn, outcome, fallbacks.quick(sending.turnNanos()));
             } else {
                 fallbacks.overlay().add(map, operation.key());
                 result.complete(outcome);
@@ -49,14 +58,16 @@ final class ResilientDecision {
         return result;
     }
 
-    private void tellTheCache(DirectOutcome outcome, boolean shardWasQuick) {
+    private void tellTheCache(Turn turn, DirectOutcome outcome, boolean shardWasQuick) {
         CompletableFuture<Void> told = fallbacks.invalidations().of(map, operation.key());
-        Permit permit = fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
+        Permit permit =
+                turn.skipsMember() ? null : fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
         if (permit == null) {
             result.complete(outcome);
             return;
         }
         Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> {
+            turn.memberTimedOut();
             if (result.complete(outcome)) {
                 Permit.giveBack(permit, shardWasQuick);
             }

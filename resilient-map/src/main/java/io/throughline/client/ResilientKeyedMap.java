@@ -3,6 +3,8 @@ package io.throughline.client;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.client.ClientMeters.Operation;
+import io.throughline.client.KeyOrder.Kind;
+import io.throughline.client.KeyOrder.Target;
 import io.throughline.client.direct.DirectMap;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.DirectOutcome;
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * and what it wrote directly at the latest when the maps' time to live (5 s) has passed. It reads from a
  * Near Cache only after {@link io.throughline.mapstore.NearCaches#enable} or {@link io.throughline.mapstore.Throughline#nearCache}, and then
  * sees the writes of others a little later.
+ *
+ * <p><b>Order.</b> One thread's writes of one key take effect in the order of their calls, and its reads wait for its earlier writes of
+ * their keys. A key object must not be changed until its call has completed.
  *
  * <p><b>Times.</b> An operation waits {@code fallback.cache-timeout} for the cache (250 ms), and {@code
  * fallback.direct-timeout} for the shard (15 s), which rides through a failover.
@@ -248,9 +253,25 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private CompletableFuture<ServedBy> started(DirectOperation operation, K key, Object stored) {
         ResilientPut put = new ResilientPut(map, operation, key, rows.inAttempt(stored), fallbacks, false);
-        CompletableFuture<ServedBy> outcome = outcomeOf(put, key, stored);
-        put.start();
-        return outcome;
+        Object sameKey = rows.hasSerializedKeys() && isWriting(operation.key()) ? objects.key(key) : null;
+        CompletableFuture<ServedBy> outcome = inTurn(operation, Kind.PUT, turn -> {
+            if (sameKey != null && !sameKey.equals(objects.key(key))) {
+                turn.skipMember(); // The application has reused its object, so an attempt would write another key.
+            }
+            CompletableFuture<ServedBy> written = outcomeOf(put, key, stored);
+            put.startIn(turn);
+            return written;
+        });
+        return measured(Operation.PUT, outcome, served -> served);
+    }
+
+    private <T> CompletableFuture<T> inTurn(
+            DirectOperation operation, Kind kind, Function<Turn, CompletableFuture<T>> start) {
+        return Stages.started(() -> fallbacks.order().write(Target.of(map.getName(), operation), kind, start));
+    }
+
+    private boolean isWriting(Object key) {
+        return fallbacks.order().isWriting(map.getName(), key);
     }
 
     private CompletableFuture<ServedBy> outcomeOf(ResilientPut put, K key, Object stored) {
@@ -262,11 +283,14 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
             written = written.whenComplete(
                     (served, failure) -> copies.drop(put.operation().key()));
         }
-        return measured(Operation.PUT, written, served -> served);
+        return written;
     }
 
     private CompletableFuture<Reading<V>> startGet(K key) {
         DirectRead read = rows().read(objects.key(key));
+        if (isWriting(read.key())) {
+            return fallbacks.order().read(Target.of(map.getName(), read), false, () -> started(read, Duration.ZERO));
+        }
         Reading<V> copy = nearCopy(read);
         return copy == null ? gets.start(read) : CompletableFuture.completedFuture(copy);
     }
@@ -295,7 +319,11 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     private CompletableFuture<ServedBy> startRemove(K key) {
-        return measured(Operation.REMOVE, atTheShard(rows().remove(objects.key(key))), outcome -> ServedBy.SHARD)
+        DirectOperation remove = rows().remove(objects.key(key));
+        return measured(
+                        Operation.REMOVE,
+                        inTurn(remove, Kind.REMOVE, atTheShard(remove)::startIn),
+                        outcome -> ServedBy.SHARD)
                 .thenApply(outcome -> ServedBy.SHARD);
     }
 
@@ -314,16 +342,20 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         return decided(rows().replace(objects.key(key), objects.value(expected), stored), key, expected, stored);
     }
 
-    private CompletableFuture<DirectOutcome> atTheShard(DirectOperation operation) {
-        return new ResilientDecision(map.getName(), operation, null, fallbacks).start();
+    private ResilientDecision atTheShard(DirectOperation operation) {
+        return new ResilientDecision(map.getName(), operation, null, fallbacks);
     }
 
     /** @param expected null for a putIfAbsent */
     private CompletableFuture<Decision<V>> decided(
             DirectOperation operation, K key, @Nullable V expected, Object stored) {
+        ResilientDecision decision = atTheShard(operation);
         return measured(
                         expected == null ? Operation.PUT_IF_ABSENT : Operation.REPLACE,
-                        members.decide(atTheShard(operation), operation, key, expected, stored),
+                        inTurn(
+                                operation,
+                                Kind.CONDITIONAL,
+                                turn -> members.decide(decision.startIn(turn), operation, key, expected, stored)),
                         outcome -> ServedBy.SHARD)
                 .thenCompose(this::decision);
     }
@@ -340,14 +372,15 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     /** Hazelcast repeats a member's own failed putAll, and an attempt must not be repeated. So only clients send several in a message. */
     private ManyPuts throughCache() {
         return new ManyPuts(
+                map.getName(),
                 fallbacks,
                 DirectOperation::partition,
                 reader == null ? puts -> puts.forEach(ResilientPut::start) : ResilientPut::startTogether);
     }
 
     private CompletableFuture<Map<K, ServedBy>> startPutAllDirect(Map<K, ? extends V> entries) {
-        ManyPuts puts =
-                new ManyPuts(fallbacks, DirectOperation::shard, group -> group.forEach(ResilientPut::startDirectly));
+        ManyPuts puts = new ManyPuts(
+                map.getName(), fallbacks, DirectOperation::shard, group -> group.forEach(ResilientPut::startDirectly));
         return putAll(entries, puts).thenCompose(served -> puts.evicted().thenApply(told -> served));
     }
 
@@ -397,9 +430,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         Object stored = objects.value(value);
         ResilientPut put = new ResilientPut(
                 map, rows().put(objects.key(key), stored), key, rows.inAttempt(stored), fallbacks, true);
-        CompletableFuture<ServedBy> outcome = outcomeOf(put, key, stored);
-        puts.add(put, outcome);
-        return outcome;
+        return measured(Operation.PUT, puts.add(put, outcomeOf(put, key, stored)), served -> served);
     }
 
     private CompletableFuture<Map<K, Reading<V>>> startGetAll(Collection<K> keys) {
@@ -416,6 +447,10 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
 
     private void add(ManyReads<K, V> reads, K key) {
         DirectRead read = rows().read(objects.key(key));
+        if (isWriting(read.key())) {
+            reads.addBehindWrites(key, read);
+            return;
+        }
         Reading<V> copy = nearCopy(read);
         if (copy == null) {
             reads.add(key, read);

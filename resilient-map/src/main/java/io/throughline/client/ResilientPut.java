@@ -28,11 +28,20 @@ import org.jspecify.annotations.Nullable;
  * id, so the row takes it once, whichever comes first.
  *
  * <p>The cache decides until the fallback begins, and again if it answers before anything of the fallback was sent; from
- * there on the shard decides. Thread-safe.
+ * there on the shard decides.
+ *
+ * <p><b>The puts of one {@link Turn} keep their order.</b> Their attempts are sent in order and have the same deadline. So once the row has
+ * rejected one as late, it rejects the following ones, and the first fallback seals all of them out. The fallbacks then write the rest in
+ * order. With a later deadline of its own, an attempt could be stored before the previous put's fallback.
+ *
+ * <p>Thread-safe.
  */
 final class ResilientPut {
 
-    private static final CompletableFuture<Void> NOTHING_TO_EVICT = CompletableFuture.completedFuture(null);
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+    /** What the next put of the turn takes over from an attempt. */
+    private record Asked(Permit permit, long deadline) {}
 
     private final IMap<Object, Object> map;
     private final DirectOperation operation;
@@ -44,13 +53,20 @@ final class ResilientPut {
     private final Fallbacks fallbacks;
     private final CompletableFuture<ServedBy> result = new CompletableFuture<>();
     private final AtomicBoolean decided = new AtomicBoolean();
-    private final boolean ofMany;
 
-    /** The time of a call with many keys begins for each key when its turn has come. */
+    /** Completes when this put and the earlier ones of its turn have each ended or joined the shard's queue. */
+    private final CompletableFuture<Void> placed = new CompletableFuture<>();
+
+    private volatile CompletableFuture<Void> earlierPlaced = DONE;
+    private volatile Turn turn = Turn.atOnce();
+
+    /** Only the thread that starts the turn uses this. */
+    private @Nullable Asked asked;
+
     private volatile Sending sending;
 
     private volatile boolean attemptRefused;
-    private volatile CompletableFuture<Void> evicted = NOTHING_TO_EVICT;
+    private volatile CompletableFuture<Void> evicted = DONE;
 
     ResilientPut(
             IMap<Object, Object> map,
@@ -64,7 +80,6 @@ final class ResilientPut {
         this.key = key;
         this.value = value;
         this.fallbacks = fallbacks;
-        this.ofMany = ofMany;
         this.sending = new Sending(fallbacks.config().directTimeout(), ofMany);
     }
 
@@ -81,10 +96,32 @@ final class ResilientPut {
         return evicted;
     }
 
-    private void begin() {
-        if (ofMany) {
-            sending = new Sending(fallbacks.config().directTimeout(), true);
+    /** Must be called before the put is started. Returns the previous put of the turn, if there is one. */
+    @Nullable
+    ResilientPut take(Turn given) {
+        turn = given;
+        ResilientPut earlier = given.append(this);
+        operation.takeTurn(earlier == null ? null : earlier.operation);
+        if (earlier != null) {
+            earlierPlaced = earlier.placed;
+            Stages.whenDone(earlier.result, (served, failure) -> earlier.place(() -> {}));
         }
+        return earlier;
+    }
+
+    private void place(Runnable enqueue) {
+        Stages.whenDone(earlierPlaced, (done, never) -> {
+            try {
+                enqueue.run();
+            } catch (RuntimeException notQueued) {
+                result.completeExceptionally(notQueued);
+            }
+            placed.complete(null);
+        });
+    }
+
+    private void begin() {
+        sending = turn.timeOf(sending);
     }
 
     /** Skips the cache. */
@@ -93,14 +130,30 @@ final class ResilientPut {
         fallBack(null, null);
     }
 
+    /** Starts a single put. The first of a turn asks the breaker for all. */
+    void startIn(Turn given) {
+        ResilientPut earlier = take(given);
+        if (earlier == null) {
+            start();
+        } else if (earlier.asked == null || given.skipsMember()) {
+            startDirectly();
+        } else {
+            send(earlier.asked.permit().share(), operation.attemptUntil(earlier.asked.deadline()));
+        }
+    }
+
     void start() {
         Permit permit = askForPermit();
         if (permit == null) {
             startDirectly();
-            return;
+        } else {
+            send(permit, operation.attempt(fallbacks.config().cacheTimeout()));
         }
+    }
+
+    private void send(Permit permit, SentAttempt attempt) {
         begin();
-        SentAttempt attempt = operation.attempt(fallbacks.config().cacheTimeout());
+        asked = new Asked(permit, attempt.attempt().deadline());
         CompletableFuture<Void> answer =
                 set(map, key, new AttemptEnvelope(attempt.attempt(), value), operation.ttlMillis());
         Future<?> timeout = fallbacks.after(fallbacks.config().cacheTimeout(), () -> timedOut(permit, attempt));
@@ -115,7 +168,7 @@ final class ResilientPut {
     }
 
     private @Nullable Permit askForPermit() {
-        return fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
+        return turn.skipsMember() ? null : fallbacks.breakers().ask(operation.key(), operation.shard(), Work.WRITE);
     }
 
     /** Sends the attempts of one partition in one message. The first put holds the permit for all. None may have a time to live. */
@@ -125,7 +178,7 @@ final class ResilientPut {
             first.start();
             return;
         }
-        Permit permit = first.askForPermit();
+        Permit permit = puts.stream().anyMatch(put -> put.turn.skipsMember()) ? null : first.askForPermit();
         if (permit == null) {
             puts.forEach(ResilientPut::startDirectly);
             return;
@@ -257,6 +310,7 @@ final class ResilientPut {
 
     private void timedOut(@Nullable Permit permit, SentAttempt attempt) {
         if (decided.compareAndSet(false, true)) {
+            turn.memberTimedOut();
             fallBack(permit, attempt);
         }
     }
@@ -266,6 +320,10 @@ final class ResilientPut {
      * @param attempt what the cache was asked; may arrive at the row at any time
      */
     private void fallBack(@Nullable Permit permit, @Nullable SentAttempt attempt) {
+        place(() -> writeAtShard(permit, attempt));
+    }
+
+    private void writeAtShard(@Nullable Permit permit, @Nullable SentAttempt attempt) {
         Stages.whenDone(operation.start(attempt, sending), (outcome, failure) -> {
             Permit.giveBack(permit, failure == null && outcome.applied() && fallbacks.quick(sending.turnNanos()));
             if (failure != null) {

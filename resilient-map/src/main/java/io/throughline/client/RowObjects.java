@@ -24,7 +24,11 @@ record RowObjects(DirectMap rows, Serialization serialization, Executor deserial
         if (rows.hasRecords()) {
             return serialization.asRecord(value);
         }
-        return rows.hasSerializedValues() ? serialization.serialize(value) : value;
+        if (rows.hasSerializedValues()) {
+            return serialization.serialize(value);
+        }
+        // The caller may reuse its array while the write waits for its turn or falls back.
+        return value instanceof byte[] bytes ? bytes.clone() : value;
     }
 
     // The caller has named the type of the map's values as V.

@@ -24,8 +24,11 @@ public final class DirectOperation {
     /** Where the row was when the call began. Its clock is that of the attempts, wherever the row moves. */
     private final DirectShard shard;
 
-    /** An operation with a higher number was made, and so first sent, after this one's call had begun. */
-    private final long number = MADE.incrementAndGet();
+    /** An operation with a higher number was first sent after this one's turn had begun. */
+    private volatile long number = MADE.incrementAndGet();
+
+    private volatile @Nullable DirectOperation earlier;
+    private volatile @Nullable PendingWrite started;
 
     DirectOperation(DirectWrite write, DirectShard shard) {
         this.write = write;
@@ -55,10 +58,33 @@ public final class DirectOperation {
         return write.bytes();
     }
 
+    /**
+     * Notes that the operation's turn has begun. Nothing of it may have been sent.
+     *
+     * @param after an unfinished put of the same key that this put must not overtake, and that is started first if it is started at all
+     */
+    public void takeTurn(@Nullable DirectOperation after) {
+        number = MADE.incrementAndGet();
+        earlier = after;
+    }
+
+    private @Nullable PendingWrite startedBefore() {
+        for (DirectOperation other = earlier; other != null; other = other.earlier) {
+            if (other.started != null) {
+                return other.started;
+            }
+        }
+        return null;
+    }
+
     /** A try of this operation through the cache that gives up after this long. */
     public SentAttempt attempt(Duration timeout) {
-        long now = shard.now();
-        return new SentAttempt(new Attempt(now + timeout.toMillis(), write.id()), now);
+        return attemptUntil(shard.now() + timeout.toMillis());
+    }
+
+    /** As {@link #attempt}, with a deadline on the shard's clock. */
+    public SentAttempt attemptUntil(long deadline) {
+        return new SentAttempt(new Attempt(deadline, write.id()), shard.now());
     }
 
     /**
@@ -70,6 +96,10 @@ public final class DirectOperation {
      */
     public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending) {
         PendingWrite pending = new PendingWrite(write, number, new Copies(attempt).on(shard.clock()), sending);
+        if (earlier != null) {
+            pending.follow(startedBefore());
+        }
+        started = pending;
         Objects.requireNonNullElse(shard.successorFor(write.address()), shard)
                 .writes()
                 .admit(pending);

@@ -4,8 +4,10 @@ import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.statement.DirectReply;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -60,8 +62,16 @@ final class KeyWrites {
 
     /** An interceptor must see every value. It may have seen the one that was sent, if a member has stored that. */
     void endSkipped(DirectReply reply, long deadline) {
-        if (sent.isApplied() && reply.notBefore() >= deadline - 1 && !reply.leftToMembers()) {
-            skipped.forEach(write -> write.end(DirectOutcome.APPLIED));
+        if (!skipped.isEmpty() && sent.isApplied() && reply.notBefore() >= deadline - 1 && !reply.leftToMembers()) {
+            // Another thread's write that took effect earlier may lie before the put that a skipped one must follow.
+            boolean takenNow = reply.notBefore() == deadline;
+            Set<PendingWrite> ofSameThread = new HashSet<>();
+            for (PendingWrite write = sent; write != null; write = write.unfinishedEarlier()) {
+                ofSameThread.add(write);
+            }
+            skipped.stream()
+                    .filter(write -> takenNow || !write.followsAnother() || ofSameThread.contains(write))
+                    .forEach(write -> write.end(DirectOutcome.APPLIED));
         }
     }
 }

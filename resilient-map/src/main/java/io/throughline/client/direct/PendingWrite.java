@@ -21,6 +21,8 @@ final class PendingWrite {
     private @Nullable DirectOutcome outcome;
     private @Nullable Throwable failure;
     private @Nullable SQLException refusal;
+    private @Nullable PendingWrite earlier;
+    private boolean followsAnother;
     private boolean hadTurn;
     private boolean atFault;
     private boolean suspect;
@@ -45,6 +47,27 @@ final class PendingWrite {
 
     long number() {
         return number;
+    }
+
+    /** @param other the direct write that this one must not overtake, or null if members have stored all that came before it */
+    void follow(@Nullable PendingWrite other) {
+        earlier = other;
+        followsAnother = true;
+    }
+
+    /** Tells whether it was begun while its thread's previous put of the key was unfinished. */
+    boolean followsAnother() {
+        return followsAnother;
+    }
+
+    /** Returns the latest write that must come before this one and has no outcome yet. */
+    @Nullable
+    PendingWrite unfinishedEarlier() {
+        PendingWrite other = earlier;
+        while (other != null && other.result.isDone()) {
+            other = other.earlier;
+        }
+        return other;
     }
 
     Copies copies() {

@@ -34,6 +34,11 @@ public final class Sending {
         this.deadlineNanos = turnNanos + timeout.toNanos();
     }
 
+    /** Returns the same limit for an operation that begins only now. */
+    public Sending fromNow() {
+        return new Sending(timeout, ofMany);
+    }
+
     /** True where nothing of it has been sent; then nothing will be. */
     public boolean callOff() {
         return phase.compareAndSet(Phase.WAITING, Phase.CALLED_OFF) || phase.get() == Phase.CALLED_OFF;

@@ -10,8 +10,11 @@ import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.DirectWrite.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -237,6 +240,7 @@ final class WriteLane {
         connections.acquireUninterruptibly();
         try {
             writes.removeIf(this::leaves);
+            holdBackOvertakers(writes);
             for (PendingWrite write : writes) {
                 write.hasItsTurn(turn);
                 if (write.sending().late()) {
@@ -260,6 +264,21 @@ final class WriteLane {
         writes.stream().filter(PendingWrite::hasEnded).forEach(PendingWrite::answer);
         writes.removeIf(PendingWrite::hasEnded);
         return result;
+    }
+
+    /** The parts of a failed batch, and writes that were set aside, leave the queue's order. Whatever must follow them waits for their outcome. */
+    private void holdBackOvertakers(List<PendingWrite> writes) {
+        Set<PendingWrite> ahead = new HashSet<>();
+        for (Iterator<PendingWrite> each = writes.iterator(); each.hasNext(); ) {
+            PendingWrite write = each.next();
+            PendingWrite earlier = write.unfinishedEarlier();
+            if (earlier == null || ahead.contains(earlier)) {
+                ahead.add(write);
+            } else {
+                each.remove();
+                var unused = earlier.result().whenCompleteAsync((outcome, failure) -> add(write), threads);
+            }
+        }
     }
 
     /** A write that was let in once is not refused by the lane of its new shard. */

@@ -1,0 +1,98 @@
+package io.throughline.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.throughline.client.KeyOrder.Kind;
+import io.throughline.client.KeyOrder.Target;
+import io.throughline.client.direct.Sending;
+import io.throughline.mapstore.RefusedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class KeyOrderTest {
+
+    private record Started(Kind kind, Turn turn, CompletableFuture<Boolean> outcome) {}
+
+    private static final Target KEY =
+            new Target("kv", "key", "shard-1", (code, what, wayOut, cause) -> new RefusedException(code, what, cause));
+
+    private final KeyOrder order = new KeyOrder(6, Duration.ZERO, Runnable::run);
+    private final List<Started> running = new ArrayList<>();
+
+    private void call(Kind... kinds) {
+        for (Kind kind : kinds) {
+            var unused = order.write(KEY, kind, turn -> {
+                Started write = new Started(kind, turn, new CompletableFuture<>());
+                running.add(write);
+                return write.outcome();
+            });
+        }
+    }
+
+    private List<Kind> endTurn() {
+        List<Started> ending = List.copyOf(running);
+        running.clear();
+        ending.forEach(write -> write.outcome().complete(true));
+        return ending.stream().map(Started::kind).toList();
+    }
+
+    @Test
+    void only_consecutive_puts_and_consecutive_removes_share_a_turn() {
+        call(Kind.PUT, Kind.PUT, Kind.PUT, Kind.REMOVE, Kind.REMOVE, Kind.CONDITIONAL, Kind.CONDITIONAL);
+
+        assertThat(endTurn()).containsExactly(Kind.PUT);
+        assertThat(endTurn()).containsExactly(Kind.PUT, Kind.PUT);
+        assertThat(endTurn()).containsExactly(Kind.REMOVE, Kind.REMOVE);
+        assertThat(endTurn()).containsExactly(Kind.CONDITIONAL);
+        assertThat(endTurn()).containsExactly(Kind.CONDITIONAL);
+        assertThat(order.isWriting("kv", "key")).isFalse();
+    }
+
+    @Test
+    void another_thread_does_not_wait() {
+        call(Kind.PUT);
+        CompletableFuture.runAsync(() -> call(Kind.REMOVE), task -> new Thread(task).start())
+                .join();
+
+        assertThat(endTurn()).containsExactly(Kind.PUT, Kind.REMOVE);
+    }
+
+    @Test
+    void the_writes_that_waited_through_a_timeout_skip_the_member_and_later_ones_ask_it() {
+        call(Kind.PUT, Kind.REMOVE, Kind.PUT);
+        running.get(0).turn().memberTimedOut();
+        endTurn();
+        call(Kind.REMOVE);
+
+        for (boolean skips : List.of(true, true, false)) {
+            assertThat(running.get(0).turn().skipsMember()).isEqualTo(skips);
+            endTurn();
+        }
+    }
+
+    @Test
+    void time_counts_from_the_call_only_while_writes_fail() {
+        Sending sinceCall = new Sending(Duration.ofSeconds(1));
+        call(Kind.PUT, Kind.REMOVE, Kind.PUT);
+
+        running.remove(0).outcome().completeExceptionally(new IllegalStateException());
+        assertThat(running.get(0).turn().timeOf(sinceCall)).isSameAs(sinceCall);
+        endTurn();
+        assertThat(running.get(0).turn().timeOf(sinceCall)).isNotSameAs(sinceCall);
+    }
+
+    @Test
+    void calls_beyond_the_limit_are_refused_until_there_is_room() {
+        call(Kind.REMOVE, Kind.PUT, Kind.PUT, Kind.PUT, Kind.PUT, Kind.PUT, Kind.PUT);
+
+        assertThatThrownBy(() -> call(Kind.PUT)).hasMessageContainingAll("OVERLOADED", "write.queue-limit");
+        endTurn();
+        call(Kind.PUT);
+        assertThat(endTurn()).hasSize(6);
+        assertThat(endTurn()).hasSize(1);
+    }
+}
