@@ -18,17 +18,18 @@ import java.util.TreeMap;
  */
 record Conclusion(TortureResult result, Evidence evidence, Path folder) {
 
-    static Conclusion of(TorturePlan plan, Evidence evidence) {
+    static Conclusion of(SavedRun run, Path folder) {
+        Evidence evidence = run.evidence();
         return new Conclusion(
                 TortureResult.of(
-                        plan.seed(),
-                        plan.formats().keyFormat(),
-                        plan.formats().valueFormat(),
+                        run.seed(),
+                        run.keyFormat(),
+                        run.valueFormat(),
                         evidence.operations(),
                         evidence.faults(),
-                        Judgement.of(evidence, plan.keepFor())),
+                        Judgement.of(evidence, run.keepFor())),
                 evidence,
-                plan.folder().path());
+                folder);
     }
 
     ExitCode exitCode() {

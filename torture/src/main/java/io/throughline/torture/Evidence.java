@@ -2,9 +2,10 @@ package io.throughline.torture;
 
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
-import io.throughline.torture.history.ClusterChanges;
+import io.throughline.torture.history.Failure;
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.moves.MoveCounts;
 import io.throughline.torture.nemesis.Nemesis;
 import java.util.BitSet;
@@ -47,7 +48,8 @@ record Evidence(
         FeedCounts feed,
         long combined,
         long sharedCommits,
-        ClusterChanges changes,
+        Whereabouts whereabouts,
+        List<Failure> resilientFailures,
         @Nullable MoveCounts moves) {
 
     /** Why not everything can be checked; empty where it can. */

@@ -6,11 +6,9 @@ import io.throughline.torture.check.HistoryChecker;
 import io.throughline.torture.check.StoredValue;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.NodeRows;
-import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,21 +18,7 @@ import java.util.function.Predicate;
 final class Judgement {
 
     /** The bound of a run without {@code --keep-for}, which has a margin. */
-    private static final long STALENESS = Circumstances.TTL + 1_500_000_000L;
-
-    /** After these, or while these last, partitions change their owners. */
-    private static final Set<FaultName> MOVING = EnumSet.of(
-            FaultName.KILL_MEMBER,
-            FaultName.KILL_LOCKED,
-            FaultName.STALL_MEMBER,
-            FaultName.REPLACE_WRITER,
-            FaultName.PROMOTE_STALLED,
-            FaultName.CUT_NETWORK,
-            FaultName.CUT_LINK,
-            FaultName.RESTART_ALL,
-            FaultName.CLOCK);
-
-    private static final Set<FaultName> CUTTING = EnumSet.of(FaultName.CUT_NETWORK, FaultName.CUT_LINK);
+    static final long STALENESS = Circumstances.TTL + 1_500_000_000L;
 
     private Judgement() {}
 
@@ -52,40 +36,29 @@ final class Judgement {
      * <p>Locks, {@code getAll} and {@code executeOnKeys} can exceed this bound, so the run does not use them on the SQL client's keys.
      */
     static CheckResult of(Evidence evidence, boolean keepFor) {
-        List<Nemesis.Unrest> clocks = evidence.unrest().stream()
-                .filter(each -> each.faults().contains(FaultName.CLOCK))
-                .toList();
+        Troubles troubles = new Troubles(evidence);
+        Deadlines deadlines = new Deadlines(evidence.operations(), troubles);
         Circumstances circumstances = Circumstances.calm()
                 .staleness(keepFor ? Circumstances.TTL : STALENESS)
-                .clockShifted(operation -> clockShifted(clocks, operation))
+                .clockShifted(operation -> troubles.of(operation).clockShifted.overlap(operation))
                 .rowsRead(evidence.rows().readAt())
                 .fellBack(operation -> evidence.direct().get(operation.id()))
                 .nearCached(operation -> evidence.nearCached().contains(operation.client()))
-                .moved(during(evidence.unrest(), MOVING).or(evidence.changes()::movedDuring))
-                .memberLost(memberLost(evidence))
-                .cutOff(during(evidence.unrest(), CUTTING));
+                .evicted(deadlines::evicted)
+                .abandoned(deadlines::abandoned)
+                .moved(troubles::moved)
+                .memberLost(troubles::ownerLost)
+                .heldUp(operation -> troubles.of(operation).ownerStruck.overlap(operation))
+                .shardUnwell(troubles::shardUnwell)
+                .lockTimedOut(troubles::lockTimedOut)
+                .cutOff(troubles::cutOff);
         InterceptorGap gap =
                 InterceptorGap.of(evidence.operations(), during(evidence.unrest(), Set.of(FaultName.RESTART_ALL)));
         return new HistoryChecker(circumstances)
                 .check(
                         evidence.operations().stream().map(gap::excuse).toList(),
-                        key -> gap.excuse(key, stored(evidence.rows(), key)));
-    }
-
-    /** A call that a member has run and never answered was under way when the fault struck, or when the others dropped that member. */
-    private static Predicate<Operation> memberLost(Evidence evidence) {
-        List<Nemesis.Unrest> strikes = evidence.faults().stream()
-                .filter(Fault::struck)
-                .map(fault -> new Nemesis.Unrest(Set.of(FaultName.of(fault.name())), fault.begun(), fault.ended()))
-                .toList();
-        return during(strikes, MOVING).or(during(evidence.unrest(), CUTTING)).or(evidence.changes()::lostMemberDuring);
-    }
-
-    /** The unrest of a clock fault includes the longest jump. An entry that was loaded just before the jump back stays one TTL more. */
-    private static boolean clockShifted(List<Nemesis.Unrest> clocks, Operation operation) {
-        return clocks.stream()
-                .anyMatch(each ->
-                        operation.completed() >= each.begun() && operation.invoked() <= each.ended() + STALENESS);
+                        key -> gap.excuse(key, stored(evidence.rows(), key)))
+                .with(NeedlessFailures.in(evidence.resilientFailures(), troubles));
     }
 
     private static Predicate<Operation> during(List<Nemesis.Unrest> unrest, Set<FaultName> faults) {

@@ -1,6 +1,7 @@
 package io.throughline.torture;
 
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.torture.check.Wording;
 import io.throughline.torture.clients.Answer;
 import io.throughline.torture.clients.SqlClient;
@@ -9,7 +10,9 @@ import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.Failure;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.workload.KeyGroups;
 import io.throughline.torture.workload.Workload;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -17,10 +20,15 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Writes the history down. Thread-safe. */
 final class Recorder {
 
+    private static final Pattern PARTITION = Pattern.compile("\\(partition (\\d+)");
+
+    private final List<Failure> resilientFailures = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final BitSet direct = new BitSet();
     private final Map<String, Integer> failures = new TreeMap<>();
@@ -40,13 +48,29 @@ final class Recorder {
                         action,
                         answer.invoked(),
                         answer.completed(),
-                        answer.outcomeOf(key))));
-        direct.set(first, operations.size(), answer.direct());
+                        outcomeOf(key, client.kind(), call, answer))));
         List<Operation> recorded = List.copyOf(operations.subList(first, operations.size()));
+        recorded.forEach(operation -> direct.set(operation.id(), answer.isDirect(operation.key())));
         if (answer.outcome() != AnswerKind.OK) {
             noteFailure(recorded, answer.error());
         }
         return recorded;
+    }
+
+    /** A stock client sends a {@code putAll} to each partition and throws the first error, which says nothing about the other partitions. */
+    private static AnswerKind outcomeOf(String key, ClientKind kind, Call call, Answer answer) {
+        boolean split = call == Call.PUT_ALL && (kind == ClientKind.PLAIN || kind == ClientKind.STRATEGY);
+        if (!split || answer.outcome() != AnswerKind.REFUSED || answer.actions().size() == 1) {
+            return answer.outcomeOf(key);
+        }
+        int partition = KeyPartition.of(key, KeyGroups.PARTITIONS);
+        Matcher named = PARTITION.matcher(answer.error());
+        boolean refused = named.find()
+                ? Integer.parseInt(named.group(1)) == partition
+                : answer.actions().keySet().stream()
+                        .allMatch(other -> KeyPartition.of(other, KeyGroups.PARTITIONS) == partition);
+        // A partitioning strategy sends a key to another partition than that of its name.
+        return refused && kind == ClientKind.PLAIN ? AnswerKind.REFUSED : AnswerKind.UNKNOWN;
     }
 
     private void noteFailure(List<Operation> call, String error) {
@@ -56,6 +80,12 @@ final class Recorder {
             firstDenials.putIfAbsent(operation.kind(), "operation " + operation.id() + ": " + error);
         }
         if (call.stream().noneMatch(each -> isExpected(each, error))) {
+            List<Operation> failed = call.stream()
+                    .filter(each -> each.outcome() != AnswerKind.OK)
+                    .toList();
+            if (operation.kind().isResilientMap()) {
+                resilientFailures.add(new Failure(failed.isEmpty() ? call : failed, error));
+            }
             firstErrors.computeIfAbsent(
                     code(error),
                     code -> "operation %d on key %s (%s): %s"
@@ -100,7 +130,11 @@ final class Recorder {
         return denials;
     }
 
-    private static String code(String error) {
+    synchronized List<Failure> resilientFailures() {
+        return List.copyOf(resilientFailures);
+    }
+
+    static String code(String error) {
         int colon = error.indexOf(':');
         return colon < 0 ? error : error.substring(0, colon);
     }

@@ -33,7 +33,9 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -44,6 +46,7 @@ final class Roster {
     private final RunClock clock;
     private final Children children;
     private final SharedCommits sharedCommits;
+    private final Map<Integer, HazelcastInstance> javaClients = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
     private final Set<Integer> nearCached = new ConcurrentSkipListSet<>();
 
@@ -82,6 +85,17 @@ final class Roster {
         return List.copyOf(nearCached);
     }
 
+    /** The Hazelcast clients in this JVM, by their numbers. */
+    Map<Integer, HazelcastInstance> javaClients() {
+        return Map.copyOf(javaClients);
+    }
+
+    private int numberOf(HazelcastInstance client, boolean nearCache) {
+        int number = nextNumber(nearCache);
+        javaClients.put(number, client);
+        return number;
+    }
+
     private int nextNumber(boolean nearCache) {
         int number = numbers.incrementAndGet();
         if (nearCache) {
@@ -105,12 +119,16 @@ final class Roster {
     private Seat plain(ClientKind kind, ClientConfig config, boolean nearCache) {
         HazelcastInstance client = connect(config, nearCache);
         if (!grid.isSecure()) {
-            return Seat.of(new LocalClient(nextNumber(nearCache), kind, calls(client), clock, client::shutdown));
+            return Seat.of(new LocalClient(numberOf(client, nearCache), kind, calls(client), clock, client::shutdown));
         }
         HazelcastInstance administrator =
                 connect(GridLogin.of(grid.local().directory().config()).applyTo(config()), false);
         return Seat.of(new LocalClient(
-                nextNumber(nearCache), kind, new AdministeredCalls(calls(client), calls(administrator)), clock, () -> {
+                numberOf(client, nearCache),
+                kind,
+                new AdministeredCalls(calls(client), calls(administrator)),
+                clock,
+                () -> {
                     client.shutdown();
                     administrator.shutdown();
                 }));
@@ -125,7 +143,7 @@ final class Roster {
         ResilientGrid resilient =
                 ResilientGrid.open(client, grid.clientLinks().throughlineYaml(), sharedCommits.newRegistry());
         return Seat.of(new LocalClient(
-                nextNumber(nearCache),
+                numberOf(client, nearCache),
                 ClientKind.RESILIENT,
                 CallsByMap.of(children.values(), (name, values) -> new ResilientCalls(map(resilient, name), values)),
                 clock,

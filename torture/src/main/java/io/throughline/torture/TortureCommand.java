@@ -88,7 +88,9 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
             KeyTable keys = new KeyTable(plan.formats().keys(), plan.clients());
             Evidence evidence = new TortureRun(plan, keys, this::say, stop::isMade).run();
             say("Checking " + evidence.operations().size() + " operations …");
-            Conclusion conclusion = Conclusion.of(plan, evidence);
+            SavedRun run = SavedRun.of(plan, evidence);
+            save(run, plan.folder());
+            Conclusion conclusion = Conclusion.of(run, plan.folder().path());
             if (html != null) {
                 write(html, HtmlPage.of(conclusion.result()));
             }
@@ -107,6 +109,15 @@ public final class TortureCommand implements GridCommand, Callable<Integer> {
             } else {
                 say("What the run left is in " + plan.folder().path() + "; nothing of it runs any more.");
             }
+        }
+    }
+
+    /** This comes before the checks, so that the evidence outlasts a checker that crashes. */
+    private void save(SavedRun run, RunFolder folder) {
+        try {
+            run.write(folder.path());
+        } catch (IOException e) {
+            say("The evidence can't be saved, so this run can be checked only once: " + e);
         }
     }
 

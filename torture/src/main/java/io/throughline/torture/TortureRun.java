@@ -16,7 +16,6 @@ import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.MetricsWatch;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
-import io.throughline.torture.history.ClusterChanges;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.moves.Moves;
 import io.throughline.torture.nemesis.Faults;
@@ -34,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One run: a grid of its own, clients, faults, and the look at every node at the end. The grid is ended in order however the run
@@ -89,6 +89,7 @@ final class TortureRun {
                 grid, clock, new Children(plan.python(), plan.folder().path(), values), sharedCommits);
         try (MetricsWatch metrics = new MetricsWatch(grid);
                 InterceptorClient interceptor = roster.openInterceptorClient();
+                ClusterWatch cluster = new ClusterWatch(grid, interceptor.client(), clock);
                 Moves moves = new Moves(
                         grid,
                         plan.folder().path().resolve("mover.log"),
@@ -96,8 +97,9 @@ final class TortureRun {
                         line -> say.accept(seconds(clock) + line))) {
             Supplier<List<String>> health = () -> ailments(grid, interceptor);
             metrics.start();
-            ClusterChanges changes = ClusterWatch.start(interceptor.client(), clock);
+            cluster.start(grid.config(), plan.moves());
             openClients(roster, clock);
+            roster.javaClients().forEach(cluster::follow);
             awaitWell(health);
             crew.start();
             plan.keys().stream()
@@ -136,7 +138,8 @@ final class TortureRun {
                     nemesis.map(Nemesis::events).orElse(List.of()),
                     nemesis.map(Nemesis::unrest).orElse(List.of()),
                     rows,
-                    ailments,
+                    Stream.concat(ailments.stream(), cluster.ailments().stream())
+                            .toList(),
                     unanswered,
                     unrecovered,
                     nemesis.isPresent() ? List.of() : recorder.firstErrors(),
@@ -144,7 +147,8 @@ final class TortureRun {
                     plan.keepFor() ? metrics.feed() : FeedCounts.NONE,
                     metrics.combined(),
                     sharedCommits.writes(),
-                    changes,
+                    cluster.whereabouts(recorder.operations(), keys),
+                    recorder.resilientFailures(),
                     plan.moves() ? moves.counts() : null);
         } finally {
             endClients();

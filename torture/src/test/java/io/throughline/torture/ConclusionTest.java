@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.cli.ExitCode;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
-import io.throughline.torture.history.ClusterChanges;
+import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.moves.MoveCounts;
 import io.throughline.torture.page.TortureResult;
 import java.nio.file.Path;
@@ -65,7 +65,8 @@ final class ConclusionTest {
                 feed,
                 0,
                 0,
-                new ClusterChanges(),
+                new Whereabouts(Map.of(), Map.of(), List.of(), List.of(), List.of()),
+                List.of(),
                 moves);
         return new Conclusion(
                 TortureResult.of(1, "long", "json", List.of(), List.of(), Judgement.of(evidence, false)),

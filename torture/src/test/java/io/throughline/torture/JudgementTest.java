@@ -11,9 +11,9 @@ import io.throughline.torture.grid.NodeRows;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
-import io.throughline.torture.history.ClusterChanges;
 import io.throughline.torture.history.Masks;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
 import java.util.BitSet;
@@ -36,7 +36,7 @@ final class JudgementTest {
     }
 
     private static Operation operation(int id, Action action, long begun, long ended) {
-        return new Operation(id, id, ClientKind.PLAIN, "k", action, begun * SECOND, ended * SECOND, AnswerKind.OK);
+        return new Operation(id, id, ClientKind.PLAIN, "reg-0", action, begun * SECOND, ended * SECOND, AnswerKind.OK);
     }
 
     private static CheckResult judged(List<Operation> operations, List<Nemesis.Unrest> unrest, FinalRows rows) {
@@ -62,23 +62,21 @@ final class JudgementTest {
                         FeedCounts.NONE,
                         0,
                         0,
-                        new ClusterChanges(),
+                        new Whereabouts(Map.of(), Map.of(), List.of(), List.of(), List.of()),
+                        List.of(),
                         null),
                 keepFor);
     }
 
     /** Judges a read at the given second that misses a write by SQL, which was acknowledged at second 100. */
-    private static Verdict oldRead(long second, boolean keepFor, Nemesis.Unrest... unrest) {
+    private static Verdict oldRead(long second, boolean keepFor) {
         List<Operation> operations = List.of(
                 operation(0, new Action.Put("v"), 1, 2),
-                new Operation(1, 1, ClientKind.SQL, "k", new Action.Remove(), 99 * SECOND, 100 * SECOND, AnswerKind.OK),
+                new Operation(
+                        1, 1, ClientKind.SQL, "reg-0", new Action.Remove(), 99 * SECOND, 100 * SECOND, AnswerKind.OK),
                 operation(2, new Action.Get("v"), second, second + 1));
-        return judged(operations, List.of(unrest), rows(node("shard-1", "a", Map.of())), keepFor)
+        return judged(operations, List.of(), rows(node("shard-1", "a", Map.of())), keepFor)
                 .verdict();
-    }
-
-    private static Nemesis.Unrest clock(long begun, long ended) {
-        return new Nemesis.Unrest(Set.of(FaultName.CLOCK), begun * SECOND, ended * SECOND);
     }
 
     @Test
@@ -89,35 +87,28 @@ final class JudgementTest {
     }
 
     @Test
-    void a_clock_fault_excuses_old_reads_only_while_it_can_have_an_effect() {
-        assertThat(oldRead(130, true, clock(90, 160))).isEqualTo(Verdict.GOOD);
-        assertThat(oldRead(130, true, clock(10, 80))).isEqualTo(Verdict.VIOLATED);
-        assertThat(oldRead(130, true, clock(140, 210))).isEqualTo(Verdict.VIOLATED);
-    }
-
-    @Test
     void the_copies_of_a_key_are_those_of_the_shard_that_has_it() {
         FinalRows rows = rows(
-                node("shard-1", "a", Map.of("k", Optional.of("v"))),
+                node("shard-1", "a", Map.of("reg-0", Optional.of("v"))),
                 node("shard-1", "b", Map.of()),
                 node("shard-2", "a", Map.of("other", Optional.of("w"))));
 
-        assertThat(Judgement.stored(rows, "k"))
+        assertThat(Judgement.stored(rows, "reg-0"))
                 .containsExactly(new StoredValue("shard-1 primary a", "v"), new StoredValue("shard-1 standby b", null));
     }
 
     @Test
     void a_tombstone_is_a_row_without_a_value() {
-        FinalRows rows = rows(node("shard-1", "a", Map.of("k", Optional.empty())), node("shard-2", "a", Map.of()));
+        FinalRows rows = rows(node("shard-1", "a", Map.of("reg-0", Optional.empty())), node("shard-2", "a", Map.of()));
 
-        assertThat(Judgement.stored(rows, "k")).containsExactly(new StoredValue("shard-1 primary a", null));
+        assertThat(Judgement.stored(rows, "reg-0")).containsExactly(new StoredValue("shard-1 primary a", null));
     }
 
     @Test
     void a_key_without_a_row_is_absent_everywhere() {
         FinalRows rows = rows(node("shard-1", "a", Map.of()), node("shard-2", "a", Map.of()));
 
-        assertThat(Judgement.stored(rows, "k"))
+        assertThat(Judgement.stored(rows, "reg-0"))
                 .hasSize(2)
                 .allSatisfy(copy -> assertThat(copy.value()).isNull());
     }
@@ -132,28 +123,12 @@ final class JudgementTest {
         assertThat(result.verdict()).isEqualTo(Verdict.VIOLATED);
     }
 
-    @Test
-    void a_slow_set_may_run_twice_while_a_partition_moves_and_only_then() {
-        List<Operation> twice = List.of(
-                operation(0, new Action.Put("a"), 10, 20),
-                operation(1, new Action.Swap("a", "b"), 11, 12),
-                operation(2, new Action.Get("a"), 13, 14));
-        FinalRows rows = rows(node("shard-1", "a", Map.of("k", Optional.of("a"))));
-        Nemesis.Unrest kill = new Nemesis.Unrest(Set.of(FaultName.KILL_MEMBER), 9 * SECOND, 12 * SECOND);
-        Nemesis.Unrest before = new Nemesis.Unrest(Set.of(FaultName.KILL_MEMBER), 5 * SECOND, 9 * SECOND);
-        Nemesis.Unrest failover = new Nemesis.Unrest(Set.of(FaultName.KILL_PRIMARY), 9 * SECOND, 12 * SECOND);
-
-        assertThat(judged(twice, List.of(kill), rows).verdict()).isEqualTo(Verdict.GOOD);
-        assertThat(judged(twice, List.of(before), rows).verdict()).isEqualTo(Verdict.VIOLATED);
-        assertThat(judged(twice, List.of(failover), rows).verdict()).isEqualTo(Verdict.VIOLATED);
-    }
-
     /** Judges a put of "v" at second 10, and a later get and a row that both show the given text. */
     private static Verdict afterFault(FaultName fault, long ended, String seen) {
         return judged(
                         List.of(operation(0, new Action.Put("v"), 10, 11), operation(1, new Action.Get(seen), 20, 21)),
                         List.of(new Nemesis.Unrest(Set.of(fault), 0, ended * SECOND)),
-                        rows(node("shard-1", "a", Map.of("k", Optional.of(seen)))))
+                        rows(node("shard-1", "a", Map.of("reg-0", Optional.of(seen)))))
                 .verdict();
     }
 

@@ -2,6 +2,7 @@ package io.throughline.torture.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a history was found to be.
@@ -32,5 +33,12 @@ public record CheckResult(
             return Verdict.VIOLATED;
         }
         return notDecided.isEmpty() ? Verdict.GOOD : Verdict.NOT_DECIDED;
+    }
+
+    /** Adds findings that do not come from a key's history. */
+    public CheckResult with(List<Finding> more) {
+        List<Finding> all = Stream.concat(findings.stream(), more.stream()).toList();
+        int violatedKeys = (int) all.stream().map(Finding::key).distinct().count();
+        return new CheckResult(keys, violatedKeys, notDecided, all, stalest, stalestNearCached);
     }
 }

@@ -3,31 +3,18 @@ package io.throughline.torture.check;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * What happened beside the operations, as far as less is promised because of it (docs/internals/proofs.md, "What is checked for whom").
- * Where it isn't known, {@code true} is the safe answer: it finds less, and nothing that isn't there.
- *
- * @param staleness how far a read may be behind where the others allow it, ns, while all clocks are right
- * @param fellBack whether this put of a resilient client may have been written to the shard directly. Its removes, its
- *     conditional operations and whatever has no answer always count as direct
- * @param moved whether the key's partition may have changed its owner while this was under way
- * @param cutOff whether this may have been answered by a member that was cut off from the others
- * @param clockShifted whether a member with a wrong clock may have kept an entry in memory beyond its end
- * @param nearCached whether the client of this operation has a Near Cache
- * @param memberLost whether a member may have died or been dropped while this was under way
- * @param rowsRead when the last of the final rows had been read, ns
+ * Where it isn't known, {@code true} and {@link #NEVER} are the safe answers: they find less, and nothing that isn't there. Times are in ns.
+ * Immutable, because each method that sets something returns a copy.
  */
-public record Circumstances(
-        long staleness,
-        Predicate<Operation> fellBack,
-        Predicate<Operation> moved,
-        Predicate<Operation> cutOff,
-        Predicate<Operation> clockShifted,
-        Predicate<Operation> nearCached,
-        Predicate<Operation> memberLost,
-        long rowsRead) {
+public final class Circumstances {
+
+    public static final long NEVER = Step.NEVER_OVER;
 
     /** How long an entry lives in memory as the grid is shipped, ns. */
     public static final long TTL = 5_000_000_000L;
@@ -38,17 +25,25 @@ public record Circumstances(
     /** A migration waits this long for a write that is running, ns. */
     private static final long MIGRATION_WAITS = 3_000_000_000L;
 
+    private long staleness = TTL;
+    private Predicate<Operation> fellBack = operation -> false;
+    private ToLongFunction<Operation> evicted = operation -> NEVER;
+    private ToLongFunction<Operation> abandoned = operation -> NEVER;
+    private Predicate<Operation> moved = operation -> false;
+    private Predicate<Operation> memberLost = operation -> false;
+    private Predicate<Operation> heldUp = operation -> false;
+    private Predicate<Operation> shardUnwell = operation -> false;
+    private Predicate<Operation> lockTimedOut = operation -> false;
+    private Predicate<Operation> cutOff = operation -> false;
+    private Predicate<Operation> clockShifted = operation -> false;
+    private Predicate<Operation> nearCached = operation -> false;
+    private long rowsRead;
+
+    private Circumstances() {}
+
     /** Nothing happened: all is linearizable, but for what resilient clients do directly. */
     public static Circumstances calm() {
-        return new Circumstances(
-                TTL,
-                operation -> false,
-                operation -> false,
-                operation -> false,
-                operation -> false,
-                operation -> false,
-                operation -> false,
-                0);
+        return new Circumstances();
     }
 
     /** Returns how far this operation may be behind, if it may be behind at all, ns. */
@@ -69,38 +64,131 @@ public record Circumstances(
     }
 
     boolean mayLoseLock(Operation operation) {
-        return operation.call().locks() && moved.test(operation);
+        return operation.call().locks() && (moved.test(operation) || lockTimedOut.test(operation));
     }
 
-    public Circumstances staleness(long bound) {
-        return new Circumstances(bound, fellBack, moved, cutOff, clockShifted, nearCached, memberLost, rowsRead);
+    /** Whether Hazelcast may have run this asynchronous call out of its turn, although no write of its key has failed. */
+    boolean mayChangeOrder(Operation operation) {
+        return moved.test(operation) || heldUp.test(operation);
     }
 
+    /** How far a read may be behind where the other circumstances allow it, while all clocks are right. */
+    public Circumstances staleness(long nanos) {
+        return with(copy -> copy.staleness = nanos);
+    }
+
+    /** Whether a resilient client's put may have gone to the shard. Its other writes, and those without an answer, always count as direct. */
     public Circumstances fellBack(Predicate<Operation> those) {
-        return new Circumstances(staleness, those, moved, cutOff, clockShifted, nearCached, memberLost, rowsRead);
+        return with(copy -> copy.fellBack = those);
     }
 
+    Predicate<Operation> fellBack() {
+        return fellBack;
+    }
+
+    /** When the eviction that follows an acknowledged direct write had surely run. */
+    public Circumstances evicted(ToLongFunction<Operation> moment) {
+        return with(copy -> copy.evicted = moment);
+    }
+
+    ToLongFunction<Operation> evicted() {
+        return evicted;
+    }
+
+    /** From when a stock client's unknown write can no longer reach its row. */
+    public Circumstances abandoned(ToLongFunction<Operation> moment) {
+        return with(copy -> copy.abandoned = moment);
+    }
+
+    ToLongFunction<Operation> abandoned() {
+        return abandoned;
+    }
+
+    /** Whether the key's partition may have migrated or changed its owner during an operation. */
     public Circumstances moved(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, those, cutOff, clockShifted, nearCached, memberLost, rowsRead);
+        return with(copy -> copy.moved = those);
     }
 
-    public Circumstances cutOff(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, those, clockShifted, nearCached, memberLost, rowsRead);
-    }
-
-    public Circumstances clockShifted(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, those, nearCached, memberLost, rowsRead);
-    }
-
-    public Circumstances nearCached(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, those, memberLost, rowsRead);
-    }
-
+    /** Whether the key's owner may have died or been replaced during an operation. */
     public Circumstances memberLost(Predicate<Operation> those) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, nearCached, those, rowsRead);
+        return with(copy -> copy.memberLost = those);
     }
 
-    public Circumstances rowsRead(long moment) {
-        return new Circumstances(staleness, fellBack, moved, cutOff, clockShifted, nearCached, memberLost, moment);
+    Predicate<Operation> memberLost() {
+        return memberLost;
+    }
+
+    /** Whether the key's owner was stalled or cut off during an operation. */
+    public Circumstances heldUp(Predicate<Operation> those) {
+        return with(copy -> copy.heldUp = those);
+    }
+
+    /** Whether the key's shard may have been unable to serve an operation's client. */
+    public Circumstances shardUnwell(Predicate<Operation> those) {
+        return with(copy -> copy.shardUnwell = those);
+    }
+
+    Predicate<Operation> shardUnwell() {
+        return shardUnwell;
+    }
+
+    /** Whether somebody who had lost the lock of the key may have gone on writing during an operation. */
+    public Circumstances lockTimedOut(Predicate<Operation> those) {
+        return with(copy -> copy.lockTimedOut = those);
+    }
+
+    /** Whether a member that was cut off from the others may have answered an operation. */
+    public Circumstances cutOff(Predicate<Operation> those) {
+        return with(copy -> copy.cutOff = those);
+    }
+
+    Predicate<Operation> cutOff() {
+        return cutOff;
+    }
+
+    /** Whether a member with a wrong clock may have kept an operation's entry in memory beyond its end. */
+    public Circumstances clockShifted(Predicate<Operation> those) {
+        return with(copy -> copy.clockShifted = those);
+    }
+
+    Predicate<Operation> clockShifted() {
+        return clockShifted;
+    }
+
+    /** Whether the client of an operation has a Near Cache. */
+    public Circumstances nearCached(Predicate<Operation> those) {
+        return with(copy -> copy.nearCached = those);
+    }
+
+    Predicate<Operation> nearCached() {
+        return nearCached;
+    }
+
+    /** When the last of the final rows had been read. */
+    public Circumstances rowsRead(long nanos) {
+        return with(copy -> copy.rowsRead = nanos);
+    }
+
+    long rowsRead() {
+        return rowsRead;
+    }
+
+    private Circumstances with(Consumer<Circumstances> change) {
+        Circumstances copy = new Circumstances();
+        copy.staleness = staleness;
+        copy.fellBack = fellBack;
+        copy.evicted = evicted;
+        copy.abandoned = abandoned;
+        copy.moved = moved;
+        copy.memberLost = memberLost;
+        copy.heldUp = heldUp;
+        copy.shardUnwell = shardUnwell;
+        copy.lockTimedOut = lockTimedOut;
+        copy.cutOff = cutOff;
+        copy.clockShifted = clockShifted;
+        copy.nearCached = nearCached;
+        copy.rowsRead = rowsRead;
+        change.accept(copy);
+        return copy;
     }
 }

@@ -61,6 +61,13 @@ final class Durability {
                 ? history.ends().absentBy(history.circumstances().rowsRead())
                 : Set.of(State.of(stored.value()));
         return new Step(
-                -1, Finding.NO_OPERATION, Step.NEVER_OVER, Step.NEVER_OVER, true, Effect.readsOneOf(states), List.of());
+                -1,
+                Finding.NO_OPERATION,
+                Step.NEVER_OVER,
+                Step.NEVER_OVER,
+                true,
+                Effect.readsOneOf(states),
+                List.of(),
+                Step.NEVER_OVER);
     }
 }

@@ -3,12 +3,15 @@ package io.throughline.torture.check;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Operation;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * never goes back. Each number that nobody got needs an increment with an unknown outcome.
  */
 final class HotCounter {
+
+    private record Spare(long abandoned, long lastMoment) {}
 
     private final HotHistory history;
     private final List<Operation> observers;
@@ -48,7 +53,8 @@ final class HotCounter {
                 .or(this::sharedNumber)
                 .or(this::tooLow)
                 .or(this::tooHigh)
-                .or(this::overtaking);
+                .or(this::overtaking)
+                .or(this::backwardRead);
     }
 
     private Optional<Finding> sharedNumber() {
@@ -86,42 +92,92 @@ final class HotCounter {
     }
 
     private Optional<Finding> tooHigh() {
-        long[] spare = increments.stream()
+        Queue<Operation> unknown = increments.stream()
                 .filter(each -> each.outcome() == AnswerKind.UNKNOWN)
-                .mapToLong(Operation::invoked)
-                .sorted()
-                .toArray();
+                .sorted(Comparator.comparingLong(Operation::invoked))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        UnknownWrites unknowns = new UnknownWrites(history.operations(), history.circumstances());
+        // The unknown increments that have begun and explain no number yet. The one that runs out first is used first.
+        Queue<Spare> spare = new PriorityQueue<>(Comparator.comparingLong(Spare::abandoned));
         Set<Long> results = observers.stream()
                 .filter(HotCounter::adds)
                 .map(HotCounter::number)
                 .collect(Collectors.toSet());
         long reached = 0;
-        int used = 0;
         for (Operation observer : sorted(Operation::completed)) {
+            while (!unknown.isEmpty() && unknown.element().invoked() <= observer.completed()) {
+                Operation begun = unknown.remove();
+                spare.add(new Spare(unknowns.abandoned(begun), unknowns.lastMoment(begun)));
+            }
             while (reached < number(observer)) {
                 if (results.contains(++reached)) {
                     continue;
                 }
-                if (used == spare.length || spare[used] > observer.completed()) {
+                while (!spare.isEmpty() && isTooLate(spare.element(), reached)) {
+                    spare.remove();
+                }
+                if (spare.poll() == null) {
                     return history.finding(
                             Kind.EXTRA_INCREMENT,
                             observer,
                             "is too high: no increment got the number " + reached
-                                    + ", and no unknown outcome explains it. An increment has counted twice, or a refused one has counted.");
+                                    + ", and no unknown outcome explains it. An increment has counted twice or too late, or a refused one has counted.");
                 }
-                used++;
             }
         }
         return Optional.empty();
     }
 
+    /** Whether the counter was still below this number when the unknown increment had run out. */
+    private boolean isTooLate(Spare increment, long number) {
+        return increment.abandoned() != Step.NEVER_OVER
+                && observers.stream()
+                        .anyMatch(observer ->
+                                earliest(observer) > (adds(observer) ? increment.abandoned() : increment.lastMoment())
+                                        && number(observer) < number
+                                        && !mayHaveBeenHigher(number, observer));
+    }
+
+    /** An owner can die after it has stored increments and before its backups have them. Its successor then counts on from a lower number. */
+    private boolean mayHaveBeenHigher(long number, Operation observer) {
+        return increments.stream()
+                        .anyMatch(each -> each.outcome() == AnswerKind.UNKNOWN
+                                && each.invoked() <= observer.completed()
+                                && history.circumstances().memberLost().test(each))
+                && observers.stream()
+                        .anyMatch(read -> read.kind().isResilientMap()
+                                && read.invoked() <= observer.completed()
+                                && number(read) >= number);
+    }
+
+    private Optional<Finding> backwardRead() {
+        return history.resilientReads().stream()
+                .flatMap(reads -> history.backwardRead(reads, this::goesBack).stream())
+                .findFirst();
+    }
+
+    /** A lower number is not an older one if the counter was set back between the two reads. */
+    private boolean goesBack(Operation earlier, Operation later) {
+        if (number(later) >= number(earlier)) {
+            return false;
+        }
+        boolean countedBetween = increments.stream()
+                .anyMatch(each -> each.invoked() <= later.completed() && each.completed() >= earlier.invoked());
+        return !(countedBetween && (mayBeSetBack(later) || mayHaveBeenHigher(number(earlier), later)));
+    }
+
     private Optional<Finding> overtaking() {
         for (List<Operation> burst : history.bursts()) {
             Operation write = null;
+            Operation highest = burst.get(0);
             for (Operation call : burst) {
                 if (write != null && found(call) < number(write) && !mayBeSetBack(call)) {
                     return history.overtook(call, write);
                 }
+                if (adds(call) && !adds(highest) && found(call) < number(highest) && !mayBeSetBack(call)) {
+                    return history.overtaken(highest, call);
+                }
+                highest = number(call) > number(highest) ? call : highest;
                 write = adds(call) ? call : write;
             }
         }

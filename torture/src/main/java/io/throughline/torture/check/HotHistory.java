@@ -5,10 +5,12 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.Spans;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -101,13 +103,40 @@ record HotHistory(String key, List<Operation> operations, List<StoredValue> stor
                 : operation.completed();
     }
 
-    /** The acknowledged calls of each burst, in the order of sending. Hazelcast does not keep that order when it resends calls after a move. */
+    /** Each resilient client's answered reads. Several of its threads may read at once. */
+    Collection<List<Operation>> resilientReads() {
+        return operations.stream()
+                .filter(each -> each.kind().isResilientMap() && observes(each))
+                .sorted(Comparator.comparingLong(Operation::completed))
+                .collect(Collectors.groupingBy(Operation::client))
+                .values();
+    }
+
+    /** Finds a resilient client's read for which {@code goesBack} holds, together with a read that had returned before it began. */
+    Optional<Finding> backwardRead(List<Operation> reads, BiPredicate<Operation, Operation> goesBack) {
+        for (Operation later : reads) {
+            for (Operation earlier : reads) {
+                if (earlier.completed() < later.invoked() && goesBack.test(earlier, later)) {
+                    return finding(
+                            Kind.BACKWARD_READ,
+                            later,
+                            "is behind its client's earlier " + Wording.named(earlier) + ".",
+                            earlier);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The acknowledged calls of each burst that must keep their order, in the order of sending. */
     Collection<List<Operation>> bursts() {
         record Burst(int client, long invoked) {}
+        Spans failures = Spans.ofFailedWrites(operations);
         return operations.stream()
                 .filter(each -> each.call() == Call.PIPELINED
                         && each.outcome() == AnswerKind.OK
-                        && !circumstances.moved().test(each))
+                        && !circumstances.mayChangeOrder(each)
+                        && !failures.overlap(each))
                 .sorted(Comparator.comparingInt(Operation::id))
                 .collect(Collectors.groupingBy(each -> new Burst(each.client(), each.invoked())))
                 .values();
@@ -132,6 +161,14 @@ record HotHistory(String key, List<Operation> operations, List<StoredValue> stor
                 Kind.OVERTAKEN_WRITE,
                 call,
                 "missed " + Wording.named(write) + ", which its thread had sent before it.",
+                write);
+    }
+
+    Optional<Finding> overtaken(Operation call, Operation write) {
+        return finding(
+                Kind.REORDERED_BURST,
+                call,
+                "came after " + Wording.named(write) + ", which its thread sent later.",
                 write);
     }
 

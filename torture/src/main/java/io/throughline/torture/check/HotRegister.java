@@ -52,14 +52,50 @@ final class HotRegister {
     /** For each value that was written once, the put that returned it. */
     private final Map<State, Operation> successors = new HashMap<>();
 
+    private final UnknownWrites unknowns;
+
     HotRegister(HotHistory history) {
+        this.unknowns = new UnknownWrites(history.operations(), history.circumstances());
         this.history = history;
         this.observers = history.observers();
         history.operations().stream().filter(HotRegister::writes).forEach(write -> writers.put(written(write), write));
     }
 
     Optional<Finding> violation() {
-        return foreignValue().or(this::linkPuts).or(this::disorder).or(this::overtaking);
+        return foreignValue()
+                .or(this::linkPuts)
+                .or(this::disorder)
+                .or(this::overtaking)
+                .or(this::lateWrite)
+                .or(() -> new HotOrder(history, writers, successors).violation());
+    }
+
+    /** The value of an unknown write is seen after a write that settled it, or it first appears after its last moment. */
+    private Optional<Finding> lateWrite() {
+        for (Operation observer : observers) {
+            Operation write = writers.get(HotHistory.seen(observer));
+            if (write == null || write.outcome() != AnswerKind.UNKNOWN) {
+                continue;
+            }
+            long lastMoment = unknowns.lastMoment(write);
+            Optional<Operation> witness = Stream.concat(
+                            unknowns.settledBy(write).stream(),
+                            observers.stream()
+                                    .filter(other -> other.invoked() > lastMoment
+                                            && history.earliest(other) > lastMoment
+                                            && !HotHistory.seen(other).equals(written(write))))
+                    .filter(other -> HotHistory.settled(other) < history.earliest(observer))
+                    .findFirst();
+            if (witness.isPresent()) {
+                return history.finding(
+                        Kind.LATE_WRITE,
+                        observer,
+                        "shows the value of a write that could not come after " + Wording.named(witness.get()) + ".",
+                        write,
+                        witness.get());
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Finding> foreignValue() {
@@ -211,11 +247,11 @@ final class HotRegister {
         return write != null && history.circumstances().mayRunTwice(write);
     }
 
-    private static boolean writes(Operation operation) {
+    static boolean writes(Operation operation) {
         return operation.action() instanceof Action.Put || operation.action() instanceof Action.Swap;
     }
 
-    private static State written(Operation write) {
+    static State written(Operation write) {
         return State.of(
                 write.action() instanceof Action.Swap swap ? swap.value() : ((Action.Put) write.action()).value());
     }

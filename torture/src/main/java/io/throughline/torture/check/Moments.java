@@ -24,6 +24,8 @@ final class Moments {
     private final boolean mayRunTwice;
     private final boolean mayLoseLock;
     private final long oldest;
+    private final long lastMoment;
+    private final long abandoned;
     private final Ends ends;
     private final List<Step> steps = new ArrayList<>();
     private int nextId;
@@ -32,11 +34,19 @@ final class Moments {
      * @param firstId id of the first step
      * @param behind how far what it decides on may be behind, ns; 0 where it decides on what is current
      */
-    Moments(Operation operation, int firstId, long behind, Circumstances circumstances, Ends ends) {
+    Moments(
+            Operation operation,
+            int firstId,
+            long behind,
+            Circumstances circumstances,
+            Ends ends,
+            UnknownWrites unknowns) {
         this.ends = ends;
         this.operation = operation;
         this.nextId = firstId;
         this.unknown = operation.outcome() == AnswerKind.UNKNOWN;
+        this.lastMoment = unknown ? unknowns.lastMoment(operation) : operation.completed();
+        this.abandoned = unknown ? unknowns.abandoned(operation) : Step.NEVER_OVER;
         this.decidesBehind = behind > 0;
         this.oldest = operation.invoked() - behind;
         this.mayRunTwice = circumstances.mayRunTwice(operation);
@@ -88,11 +98,7 @@ final class Moments {
 
     /** Returns the states in which this operation may have seen what it saw. */
     private Set<State> lookingLike(State seen) {
-        return seen.equals(State.ABSENT) ? ends.absentBy(lastMoment()) : Set.of(seen);
-    }
-
-    private long lastMoment() {
-        return unknown ? Step.NEVER_OVER : operation.completed();
+        return seen.equals(State.ABSENT) ? ends.absentBy(lastMoment) : Set.of(seen);
     }
 
     private void increment(Action.Increment increment) {
@@ -148,7 +154,7 @@ final class Moments {
     }
 
     private Step add(long from, boolean mandatory, Effect effect, List<Integer> after) {
-        Step step = new Step(nextId++, operation.id(), from, lastMoment(), mandatory, effect, after);
+        Step step = new Step(nextId++, operation.id(), from, lastMoment, mandatory, effect, after, abandoned);
         steps.add(step);
         return step;
     }

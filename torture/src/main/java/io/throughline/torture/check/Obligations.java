@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Turns the operations of a key into steps: what each client was promised, written as moments and effects. All that is
@@ -22,6 +21,7 @@ final class Obligations {
 
     private final Circumstances circumstances;
     private final DirectWrites direct;
+    private final UnknownWrites unknowns;
     private final Ends ends;
 
     /** SQL adds only to keys of the user's table, where the row decides every increment. */
@@ -34,7 +34,8 @@ final class Obligations {
 
     private Obligations(List<Operation> history, Circumstances circumstances) {
         this.circumstances = circumstances;
-        this.direct = new DirectWrites(history, circumstances);
+        this.unknowns = new UnknownWrites(history, circumstances);
+        this.direct = new DirectWrites(history, circumstances, unknowns);
         this.ends = new Ends(history);
         this.countedBySql = history.stream()
                 .anyMatch(operation ->
@@ -59,21 +60,24 @@ final class Obligations {
 
     private void add(Operation operation) {
         Operation sent = NearCachedReads.backdated(operation, circumstances);
-        long behind = operation.invoked() - sent.invoked() + (isBehind(sent) ? circumstances.stalenessOf(sent) : 0);
-        List<Step> steps = new Moments(operation, nextId, behind, circumstances, ends).steps();
+        long behind = operation.invoked() - sent.invoked() + lagOf(sent);
+        List<Step> steps = new Moments(operation, nextId, behind, circumstances, ends, unknowns).steps();
         nextId += steps.size();
         obligations.add(new Obligation(operation, steps));
     }
 
-    private boolean isBehind(Operation operation) {
+    private long lagOf(Operation operation) {
         boolean blind = operation.action() instanceof Action.Put || operation.action() instanceof Action.Remove;
         boolean decidedByTheShard =
                 (countedBySql || DirectWrites.isResilient(operation)) && !(operation.action() instanceof Action.Get);
         // A write reaches the backups after the owner shows it, and before it is acknowledged.
         boolean ofBackup = operation.call() == Call.READ_BACKUP;
-        return !blind
-                && !decidedByTheShard
-                && (ofBackup || circumstances.cutOff().test(operation) || direct.leaveBehind(operation));
+        if (blind || decidedByTheShard) {
+            return 0;
+        }
+        return ofBackup || circumstances.cutOff().test(operation)
+                ? circumstances.stalenessOf(operation)
+                : direct.lagOf(operation);
     }
 
     private CacheWrites writes(Predicate<Operation> those) {
@@ -102,9 +106,7 @@ final class Obligations {
         Operation sent = NearCachedReads.backdated(operation, circumstances);
         List<Integer> acknowledged =
                 circumstances.cutOff().test(sent) ? List.of() : cacheWrites.lastBefore(sent.invoked());
-        List<Integer> all =
-                Stream.concat(acknowledged.stream(), own(operation).stream()).toList();
-        return new Step(step.id(), step.operation(), step.from(), step.to(), step.mandatory(), step.effect(), all);
+        return step.following(acknowledged).following(own(operation));
     }
 
     /** The ids of those steps of its own client that this operation must not go back behind. */

@@ -33,6 +33,9 @@ final class Remaining {
     /** The latest beginning among what was taken, once for each taken step: the time that it is at least. */
     private final long[] clock;
 
+    /** The same among the writes alone. */
+    private final long[] writeClock;
+
     private int depth;
 
     Remaining(List<Step> all) {
@@ -40,6 +43,7 @@ final class Remaining {
         taken = new boolean[steps.length];
         clock = new long[steps.length + 1];
         clock[0] = Long.MIN_VALUE;
+        writeClock = clock.clone();
         reads = new Links(steps.length, positions().filter(this::isRead).toArray());
         others = new Links(steps.length, positions().filter(i -> !isRead(i)).toArray());
         ends = new Links(
@@ -51,7 +55,9 @@ final class Remaining {
                         .mapToInt(Integer::intValue)
                         .toArray());
         readsOf = readsOf();
-        someRunOut = positions().anyMatch(i -> !steps[i].mandatory() && steps[i].to() != Step.NEVER_OVER);
+        someRunOut = positions()
+                .anyMatch(i -> steps[i].abandoned() != Step.NEVER_OVER
+                        || (!steps[i].mandatory() && steps[i].to() != Step.NEVER_OVER));
         after = afters();
     }
 
@@ -104,6 +110,8 @@ final class Remaining {
             ends.takeOut(position);
         }
         clock[depth + 1] = Math.max(clock[depth], steps[position].from());
+        writeClock[depth + 1] =
+                Math.max(writeClock[depth], steps[position].changes() ? steps[position].from() : Long.MIN_VALUE);
         depth++;
     }
 
@@ -149,8 +157,12 @@ final class Remaining {
         return mayEnd() ? Long.MAX_VALUE : steps[ends.first()].to();
     }
 
+    private boolean hasRunOut(Step step) {
+        return step.to() < clock[depth] || step.abandoned() < writeClock[depth];
+    }
+
     private boolean isReady(int position) {
-        if (steps[position].to() < clock[depth]) {
+        if (hasRunOut(steps[position])) {
             return false;
         }
         for (int other : after[position]) {
@@ -161,12 +173,14 @@ final class Remaining {
         return true;
     }
 
-    /** Whether a step that may be left out could no longer be taken after this one. */
+    /** Whether a step that may be left out, or that was abandoned, could no longer be taken after this one. */
     boolean closesOut(int position) {
         long from = steps[position].from();
         for (int i = others.first(); someRunOut && i != Links.NONE && steps[i].from() < from; i = others.next(i)) {
             Step step = steps[i];
-            if (!step.mandatory() && step.to() < from && step.to() >= clock[depth]) {
+            boolean runsOut =
+                    (!step.mandatory() && step.to() < from) || (steps[position].changes() && step.abandoned() < from);
+            if (runsOut && !hasRunOut(step)) {
                 return true;
             }
         }

@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -187,7 +187,7 @@ final class Search {
     /** What to try next, the most urgent first. */
     private int[] choices() {
         List<Integer> found = new ArrayList<>();
-        Set<Effect> optional = new HashSet<>();
+        Map<Effect, Step> optional = new HashMap<>();
         boolean[] someUnobserved = new boolean[1];
         forNext(position -> {
             boolean first = !unobserved[position] || !someUnobserved[0];
@@ -203,20 +203,27 @@ final class Search {
         return found.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /** @param tried what may be left out and can come at any time, and is tried already */
-    private boolean isWorthTrying(Step step, Set<Effect> tried) {
+    /** @param tried writes that may be left out, are tried already, and began no later than this step */
+    private boolean isWorthTrying(Step step, Map<Effect, Step> tried) {
         if (!step.effect().admits(state)) {
             return false;
         }
-        if (step.mandatory()) {
+        if (step.mandatory() || !step.changes()) {
             return true;
         }
-        boolean atAnyTime = step.to() == Step.NEVER_OVER && step.after().isEmpty();
-        boolean idle = step.changes() && step.effect().after(state).equals(state);
-        return !idle && (!atAnyTime || tried.add(alike(step)));
+        if (step.effect().after(state).equals(state)) {
+            return false;
+        }
+        // Of two that do the same, the one that lasts longer can take the other's place in any order.
+        Step rival = tried.get(alike(step));
+        if (rival != null && rival.to() <= step.to() && rival.abandoned() <= step.abandoned()) {
+            return false;
+        }
+        tried.put(alike(step), step);
+        return true;
     }
 
-    /** Equal for steps of which one is as good as the other, where both can come at any time. */
+    /** Equal for steps of which one is as good as the other, apart from their times. */
     private Effect alike(Step step) {
         boolean anyValueDoes = step.effect() instanceof Effect.Writes && unlooked.isNeverNeeded(step);
         return anyValueDoes ? ANY_VALUE : step.effect();

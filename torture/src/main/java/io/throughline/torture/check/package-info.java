@@ -1,14 +1,12 @@
 /**
  * Judges what clients saw by what was promised to them. Pure: no clock, no input, no output, no state.
  *
- * <p>A resilient client's operation with an unknown outcome never completes, so its key has the relaxed rules of a direct write for the
- * rest of the run. A call with several keys is recorded as one operation for each key. The checker assumes the following:
+ * <p>A call with several keys is recorded as one operation for each key. The checker assumes the following:
  *
  * <ul>
- *   <li>No write of a refused transaction, {@code executeOnKeys}, {@code executeOnEntries} or {@code removeAll} took effect. The same holds
- *       after an XA error that means a rollback.
- *   <li>If a commit's error lists its keys, each write has the outcome that the list gives it.
- *   <li>If any other call with several keys or a lock fails, each write is unknown, even if the error says that it was refused.
+ *   <li>No write of a refused call took effect, but a stock client's {@code putAll} is refused only for one partition. An XA error that
+ *       means a rollback is a refusal.
+ *   <li>If an error lists its keys, each write has the outcome that the list gives it.
  *   <li>No other write comes between a read and a write under a lock, in a transaction, or in one {@code put}, {@code compute} or
  *       processor.
  *   <li>{@code removeAll} removes each key before it returns, or not at all. {@code executeOnEntries} leaves a key without a result

@@ -3,6 +3,7 @@ package io.throughline.torture.clients;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What became of one call.
@@ -13,6 +14,7 @@ import java.util.Map;
  * @param direct whether it was done by the shard itself, or may have been
  * @param error what the client was told, empty where all went well
  * @param listed the outcomes of those keys for which the error says more than {@code outcome} does
+ * @param servedByMembers the keys of which {@code direct} is not true
  */
 public record Answer(
         Map<String, Action> actions,
@@ -21,7 +23,8 @@ public record Answer(
         AnswerKind outcome,
         boolean direct,
         String error,
-        Map<String, AnswerKind> listed) {
+        Map<String, AnswerKind> listed,
+        Set<String> servedByMembers) {
 
     public Answer(
             Map<String, Action> actions,
@@ -30,10 +33,14 @@ public record Answer(
             AnswerKind outcome,
             boolean direct,
             String error) {
-        this(actions, invoked, completed, outcome, direct, error, Map.of());
+        this(actions, invoked, completed, outcome, direct, error, Map.of(), Set.of());
     }
 
     public AnswerKind outcomeOf(String key) {
         return listed.getOrDefault(key, outcome);
+    }
+
+    public boolean isDirect(String key) {
+        return direct && !servedByMembers.contains(key);
     }
 }

@@ -3,6 +3,7 @@ package io.throughline.torture.clients;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Request;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The calls of one map of one client. Throws what the client throws. */
@@ -11,8 +12,14 @@ public interface GridCalls {
     /**
      * @param actions by key, with what was seen
      * @param direct whether the shard did it itself
+     * @param servedByMembers the keys of which {@code direct} is not true
      */
-    record Done(Map<String, Action> actions, boolean direct) {}
+    record Done(Map<String, Action> actions, boolean direct, Set<String> servedByMembers) {
+
+        public Done(Map<String, Action> actions, boolean direct) {
+            this(actions, direct, Set.of());
+        }
+    }
 
     Done call(Request request);
 

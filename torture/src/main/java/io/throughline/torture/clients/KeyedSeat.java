@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Replaces the names in each request with their keys, and the keys in each answer with their names. Thread-safe. */
 public record KeyedSeat(Seat seat, KeyTable keys) implements Seat {
@@ -58,7 +59,8 @@ public record KeyedSeat(Seat seat, KeyTable keys) implements Seat {
                     answer.outcome(),
                     answer.direct(),
                     answer.error(),
-                    renamed(ListedKeys.in(answer.error(), answer.actions()), keys::name));
+                    renamed(ListedKeys.in(answer.error(), answer.actions()), keys::name),
+                    answer.servedByMembers().stream().map(keys::name).collect(Collectors.toSet()));
         }
 
         private static <T> Map<String, T> renamed(Map<String, T> byKey, UnaryOperator<String> rename) {

@@ -6,6 +6,7 @@ import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
+import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.torture.format.KeyTexts;
 import io.throughline.torture.format.ValueTexts;
 import io.throughline.torture.history.Action;
@@ -41,7 +42,19 @@ record LockingCalls(HazelcastInstance hazelcast, IMap<Object, Object> map, Value
             map.set(key, values.value(swap.value()));
             return new Action.Swap(found, swap.value());
         } finally {
+            unlock(key);
+        }
+    }
+
+    /** A refused {@code unlock} says nothing about the write before it, so its error loses the outcome in its code. */
+    private void unlock(Object key) {
+        try {
             map.unlock(key);
+        } catch (RuntimeException e) {
+            if (CodedMessage.of(e).isEmpty()) {
+                throw e;
+            }
+            throw new IllegalStateException("[UNKNOWN CALL_INCOMPLETE] unlock has failed: " + e.getMessage(), e);
         }
     }
 

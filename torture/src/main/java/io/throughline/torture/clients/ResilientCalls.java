@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The resilient map. It has no entry processors. */
 public final class ResilientCalls implements GridCalls {
@@ -100,7 +101,12 @@ public final class ResilientCalls implements GridCalls {
         request.actions()
                 .forEach((name, put) -> entries.put(KeyTexts.key(name), values.value(((Action.Put) put).value())));
         Map<Object, ServedBy> served = request.call() == Call.PUT_ALL ? map.putAll(entries) : map.putAllDirect(entries);
-        return new Done(request.actions(), served.containsValue(ServedBy.SHARD));
+        return new Done(
+                request.actions(),
+                true,
+                request.actions().keySet().stream()
+                        .filter(name -> served.get(KeyTexts.key(name)) == ServedBy.CACHE)
+                        .collect(Collectors.toSet()));
     }
 
     private Decision<Object> decided(Object key, Action.ReplaceIfSame replace) {

@@ -4,11 +4,12 @@ import io.throughline.mapstore.internal.CodedMessage;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.Request;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Puts times and outcomes to calls. A failure is refused only where the grid says so of the whole call, else unknown. */
+/** Puts times and outcomes to calls. A failure is refused only where the grid says so, else unknown. */
 record TimedCalls(GridCalls calls, RunClock clock) {
 
     Answer perform(Request request) {
@@ -36,13 +37,20 @@ record TimedCalls(GridCalls calls, RunClock clock) {
     private Answer answer(Request request, long invoked, Supplier<GridCalls.Done> result) {
         try {
             GridCalls.Done done = result.get();
-            return new Answer(done.actions(), invoked, clock.now(), AnswerKind.OK, done.direct(), "");
+            return new Answer(
+                    done.actions(),
+                    invoked,
+                    clock.now(),
+                    AnswerKind.OK,
+                    done.direct(),
+                    "",
+                    Map.of(),
+                    done.servedByMembers());
         } catch (RuntimeException e) {
             long completed = clock.now();
             Optional<CodedMessage> coded = CodedMessage.of(e);
             boolean refused = XaTransaction.isRollback(e)
-                    || (request.call().isRefusedAsWhole()
-                            && coded.filter(CodedMessage::refused).isPresent());
+                    || coded.filter(CodedMessage::refused).isPresent();
             return new Answer(
                     request.actions(),
                     invoked,

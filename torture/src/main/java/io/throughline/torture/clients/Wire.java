@@ -83,7 +83,13 @@ final class Wire {
                         line.path("completed").asLong(),
                         AnswerKind.valueOf(line.path("outcome").asText().toUpperCase(Locale.ROOT)),
                         line.path("direct").asBoolean(),
-                        line.path("error").asText()));
+                        line.path("error").asText(),
+                        Map.of(),
+                        line.path("actions").properties().stream()
+                                .filter(each ->
+                                        each.getValue().path("servedByMember").asBoolean())
+                                .map(Map.Entry::getKey)
+                                .collect(Collectors.toSet())));
     }
 
     private static String withActions(ObjectNode line, Map<String, Action> actions) {

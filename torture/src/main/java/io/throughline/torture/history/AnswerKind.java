@@ -5,6 +5,6 @@ public enum AnswerKind {
     OK,
     /** Nothing was stored, and nothing will be. */
     REFUSED,
-    /** It may take effect at any time, once, or never. */
+    /** It may have taken effect, or may still do so for a while. */
     UNKNOWN
 }

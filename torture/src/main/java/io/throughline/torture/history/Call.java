@@ -3,62 +3,55 @@ package io.throughline.torture.history;
 /** The client call that carries one {@link Action} for each of its keys. */
 public enum Call {
     /** The action's own method, such as {@code get}, {@code set} or {@code delete}.  */
-    SINGLE("", true),
+    SINGLE(""),
     /** The asynchronous form of that method, in a burst. A burst's operations share their invocation, and their ids give their order. */
-    PIPELINED("pipelined", true),
-    GET_ALL("getAll", false),
-    PUT_ALL("putAll", false),
-    PUT_ALL_DIRECT("putAllDirect", false),
-    REMOVE_ALL("removeAll", true),
-    EXECUTE_ON_KEY("executeOnKey", true),
-    EXECUTE_ON_KEYS("executeOnKeys", true),
-    EXECUTE_ON_ENTRIES("executeOnEntries", true),
-    COMPUTE("compute", true),
-    MERGE("merge", true),
+    PIPELINED("pipelined"),
+    GET_ALL("getAll"),
+    PUT_ALL("putAll"),
+    PUT_ALL_DIRECT("putAllDirect"),
+    REMOVE_ALL("removeAll"),
+    EXECUTE_ON_KEY("executeOnKey"),
+    EXECUTE_ON_KEYS("executeOnKeys"),
+    EXECUTE_ON_ENTRIES("executeOnEntries"),
+    COMPUTE("compute"),
+    MERGE("merge"),
     /** {@code lock}, {@code get}, {@code set} and {@code unlock}. */
-    LOCK("lock", false),
-    TRY_LOCK("tryLock", false),
+    LOCK("lock"),
+    TRY_LOCK("tryLock"),
     /** Takes a lock, which its thread holds through other calls. */
-    TAKE_LOCK("take lock", true),
-    RELEASE_LOCK("release lock", true),
-    TRANSACTION("transaction", true),
-    ONE_PHASE_TRANSACTION("one-phase transaction", true),
-    XA_TRANSACTION("XA transaction", true),
-    ONE_PHASE_XA_TRANSACTION("one-phase XA transaction", true),
+    TAKE_LOCK("take lock"),
+    RELEASE_LOCK("release lock"),
+    TRANSACTION("transaction"),
+    ONE_PHASE_TRANSACTION("one-phase transaction"),
+    XA_TRANSACTION("XA transaction"),
+    ONE_PHASE_XA_TRANSACTION("one-phase XA transaction"),
     /** A transaction that writes and is rolled back. */
-    ROLLBACK("rollback", false),
+    ROLLBACK("rollback"),
     /** A {@code set} with {@link OwnTimes#MAX_IDLE} on a plain map. */
-    SET_MAX_IDLE("with max-idle", true),
+    SET_MAX_IDLE("with max-idle"),
     /** A {@code set} with the time to live {@link OwnTimes#LASTING} on a cache map, whose row does not expire. */
-    SET_LASTING("with a long time in memory", true),
-    SET_TTL("setTtl", true),
-    EVICT("evict", true),
+    SET_LASTING("with a long time in memory"),
+    SET_TTL("setTtl"),
+    EVICT("evict"),
     /** Destroys the whole map, which keeps its rows. */
-    DESTROY("destroy", true),
+    DESTROY("destroy"),
     /** Reads the memory of the backup that would take the key's partition over. */
-    READ_BACKUP("backup", false),
-    SIZE("size", false),
-    ENTRY_SET("entrySet", false),
+    READ_BACKUP("backup"),
+    SIZE("size"),
+    ENTRY_SET("entrySet"),
     /** {@code entrySet} with a predicate that selects the call's keys. */
-    QUERY("query", false),
-    ITERATOR("iterator", false);
+    QUERY("query"),
+    ITERATOR("iterator");
 
     private final String text;
-    private final boolean refusedAsWhole;
 
-    Call(String text, boolean refusedAsWhole) {
+    Call(String text) {
         this.text = text;
-        this.refusedAsWhole = refusedAsWhole;
     }
 
     /** The name in reports; empty for {@link #SINGLE}. */
     public String text() {
         return text;
-    }
-
-    /** Whether a refusal proves that nothing was stored. The other calls may have stored some of their keys or steps. */
-    public boolean isRefusedAsWhole() {
-        return refusedAsWhole;
     }
 
     public boolean commits() {

@@ -13,5 +13,9 @@ public enum ClientKind {
     /** The stock client with a partitioning strategy, which sends some keys to other partitions than their own. */
     STRATEGY,
     /** A program that writes rows with plain SQL, and never reads. */
-    SQL
+    SQL;
+
+    public boolean isResilientMap() {
+        return this == RESILIENT || this == PYTHON;
+    }
 }

@@ -139,7 +139,10 @@ class Calls:
             value_of = order_put if map_name == "ORDERS" else self._value_of
             put_all = self._maps[map_name].put_all if call == "PUT_ALL" else self._maps[map_name].put_all_direct
             entries = {key: value_of(action["value"]) for key, action in by_key.items()}
-            return any(map(is_direct, put_all(entries).values()))
+            served = put_all(entries)
+            for key, action in by_key.items():
+                action["servedByMember"] = not is_direct(served[key])
+            return any(map(is_direct, served.values()))
         [(key, action)] = by_key.items()
         action.update(self._call(map_name, key, action))
         return action.pop("direct")

@@ -127,6 +127,8 @@ final class AgainstBruteForceTest {
                 .staleness(8)
                 .fellBack(operation -> (seed + operation.id()) % 2 == 0)
                 .moved(operation -> (seed + operation.id()) % 5 == 0)
+                .evicted(operation -> operation.completed() + seed % 11)
+                .abandoned(operation -> operation.completed() + (seed + operation.id()) % 13)
                 .memberLost(operation -> true)
                 .cutOff(operation -> (seed + operation.id()) % 7 == 0);
     }

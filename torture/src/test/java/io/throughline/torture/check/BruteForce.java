@@ -77,10 +77,10 @@ final class BruteForce {
 
     /** Whether the steps have an order; for what is promised less than linearizability. */
     static boolean orders(List<Step> steps) {
-        return orders(new ArrayList<>(steps), State.ABSENT, Long.MIN_VALUE);
+        return orders(new ArrayList<>(steps), State.ABSENT, Long.MIN_VALUE, Long.MIN_VALUE);
     }
 
-    private static boolean orders(List<Step> rest, State state, long now) {
+    private static boolean orders(List<Step> rest, State state, long now, long lastWriteBegun) {
         if (rest.stream().noneMatch(Step::mandatory)) {
             return true;
         }
@@ -88,10 +88,17 @@ final class BruteForce {
             Step next = rest.get(i);
             long moment = Math.max(now, next.from());
             boolean ready = rest.stream().noneMatch(other -> next.after().contains(other.id()));
-            if (ready && moment <= next.to() && next.effect().admits(state)) {
+            if (ready
+                    && moment <= next.to()
+                    && lastWriteBegun <= next.abandoned()
+                    && next.effect().admits(state)) {
                 List<Step> others = new ArrayList<>(rest);
                 others.remove(i);
-                if (orders(others, next.effect().after(state), moment)) {
+                if (orders(
+                        others,
+                        next.effect().after(state),
+                        moment,
+                        next.changes() ? Math.max(lastWriteBegun, next.from()) : lastWriteBegun)) {
                     return true;
                 }
             }

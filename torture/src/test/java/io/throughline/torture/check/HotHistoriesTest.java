@@ -46,9 +46,25 @@ final class HotHistoriesTest {
             p1 put a 0..1 moved; p2 put b 2..3 moved; p2 get a 4..5 moved  | b | NOT_LINEARIZABLE
             p1 put a 0..9; r2 get a 1..2; p3 get - 3..4                    | a |
             p1 put a 0..1; r2 get - 2..3                                   | a | NOT_LINEARIZABLE
+            p1 get a 0..5; p1 put a 0..5                                   | a | REORDERED_BURST
+            p1 get a 0..5 moved; p1 put a 0..5 moved                       | a |
+            p1 get 1 0..5; p1 inc 1 0..5                                   | 1 | REORDERED_BURST
+            p1 get - 0..5; p1 inc 1 0..5                                   | 1 |
+            p1 get b 0..5; p1 put a 0..5; p2 swap a b 0..5                 | b | REORDERED_BURST
+            p1 swap b a 0..5; p1 put b 0..5                                | a | REORDERED_BURST
+            p1 put a 0..5; p1 put b 0..5                                   | b |
+            p1 put a 0..5; p1 put b 0..5                                   | a | NOT_DURABLE
+            p1 put a 0..5; p1 put b 0..5; p2 put c 1..2 refused            | a |
+            p1 put a 0..5; p1 put b 0..5; p2 swap a c 6..7                 | c | REORDERED_BURST
+            p1 put a 0..9; r2 get a 1..2; r2 get - 3..4                    | a | BACKWARD_READ
+            p1 put a 0..9; r2 get a 1..2; r3 get - 3..4                    | a |
+            p1 put a 0..9; r2 get a 1..3; r2 get - 2..4                    | a |
+            p1 put a 0..9; p3 swap a b 0..9; r2 get b 1..2; r2 get a 3..4  | b | BACKWARD_READ
+            p1 inc 1 0..9; r2 get 1 1..2; r2 get - 3..4                    | 1 | BACKWARD_READ
+            p1 inc 1 0..9; r2 get 1 1..2; r2 get - 3..4 cut                | 1 | BACKWARD_READ
             """)
     void only_what_the_limits_state_is_excused(String lines, String row, @Nullable Kind expected) {
-        WrittenHistory written = WrittenHistory.of(lines.replace(';', '\n'));
+        WrittenHistory written = WrittenHistory.of(lines);
         List<Operation> pipelined = written.operations().stream()
                 .map(each -> new Operation(
                         each.id(),

@@ -31,7 +31,7 @@ final class NearCachedHistoriesTest {
         String history = REPLACED + "r3 put c  2000..2010 direct\n";
 
         assertThat(found(history + "p1 get a  6000..6001")).isEmpty();
-        assertThat(found(history + "p1 get a  6001..6002")).containsExactly(Kind.NOT_LINEARIZABLE);
+        assertThat(found(history + "p1 get a  6001..6002")).containsExactly(Kind.STALE_READ);
     }
 
     @Test

@@ -40,22 +40,22 @@ import org.jspecify.annotations.Nullable;
  * p1 locked e f     28..29          lock, a get that returned e, a set of f, and unlock
  * </pre>
  *
- * Ids count from 0. The time to live is 5,000 ms.
+ * Ids count from 0. The time to live is 5,000 ms. A semicolon also ends a line.
  */
-record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
+public record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
 
     static final String KEY = "k";
 
     private static final Pattern LINE =
             Pattern.compile("([preys])(\\d+)\\s+(\\w+)\\s*(.*?)\\s+(\\d+)\\.\\.(\\d+)\\s*([a-z ]*)");
 
-    static WrittenHistory of(String text) {
+    public static WrittenHistory of(String text) {
         List<Operation> operations = new ArrayList<>();
         Set<Integer> direct = new HashSet<>();
         Set<Integer> moved = new HashSet<>();
         Set<Integer> lost = new HashSet<>();
         Set<Integer> cut = new HashSet<>();
-        for (String line : text.strip().split("\n")) {
+        for (String line : text.strip().split("[\n;]")) {
             int id = operations.size();
             Matcher matched = LINE.matcher(line.strip());
             if (!matched.matches()) {
@@ -76,6 +76,22 @@ record WrittenHistory(List<Operation> operations, Circumstances circumstances) {
                         .moved(operation -> moved.contains(operation.id()))
                         .memberLost(operation -> lost.contains(operation.id()))
                         .cutOff(operation -> cut.contains(operation.id())));
+    }
+
+    /** Returns the operations on another key, with their times multiplied. */
+    public List<Operation> on(String key, int factor) {
+        return operations.stream()
+                .map(each -> new Operation(
+                        each.id(),
+                        each.client(),
+                        each.kind(),
+                        each.call(),
+                        key,
+                        each.action(),
+                        each.invoked() * factor,
+                        each.completed() * factor,
+                        each.outcome()))
+                .toList();
     }
 
     CheckResult checked() {

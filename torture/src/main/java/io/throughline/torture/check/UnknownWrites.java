@@ -1,0 +1,66 @@
+package io.throughline.torture.check;
+
+import io.throughline.torture.history.Action;
+import io.throughline.torture.history.AnswerKind;
+import io.throughline.torture.history.Call;
+import io.throughline.torture.history.Operation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Until when the writes of one key that failed as unknown can take effect. Such a write is <i>abandoned</i> at some moment, and then comes
+ * before every write that begins later. It can still become visible after that moment, as a commit does that waits for a standby. The first
+ * acknowledged write that begins later <i>settles</i> it. Immutable.
+ */
+final class UnknownWrites {
+
+    private final Circumstances circumstances;
+    private final List<Operation> acknowledged;
+
+    /** An old value with a time to live of its own can hide the row for longer than the map's time to live. */
+    private final boolean hasOwnTimesToLive;
+
+    UnknownWrites(List<Operation> history, Circumstances circumstances) {
+        this.circumstances = circumstances;
+        this.acknowledged = history.stream()
+                .filter(operation -> operation.outcome() == AnswerKind.OK && mayHaveWritten(operation))
+                .sorted(Comparator.comparingLong(Operation::completed))
+                .toList();
+        this.hasOwnTimesToLive =
+                !new Ends(history).areNone() || history.stream().anyMatch(each -> each.call() == Call.SET_LASTING);
+    }
+
+    static boolean mayHaveWritten(Operation operation) {
+        Action action = operation.action();
+        boolean writes = action instanceof Action.ReplaceIfSame replace
+                ? replace.replaced() || operation.outcome() == AnswerKind.UNKNOWN
+                : action instanceof Action.Put
+                        || action instanceof Action.Remove
+                        || action instanceof Action.Swap
+                        || action instanceof Action.Increment;
+        return writes && operation.outcome() != AnswerKind.REFUSED;
+    }
+
+    long abandoned(Operation unknown) {
+        return unknown.kind().isResilientMap()
+                ? unknown.completed()
+                : circumstances.abandoned().applyAsLong(unknown);
+    }
+
+    Optional<Operation> settledBy(Operation unknown) {
+        long abandoned = abandoned(unknown);
+        return acknowledged.stream()
+                .filter(write -> write.invoked() > abandoned)
+                .findFirst();
+    }
+
+    /** Returns the last moment at which the write can become visible. A stock client's is in the row by its bound, and memory follows. */
+    long lastMoment(Operation unknown) {
+        long settled = settledBy(unknown).map(Operation::completed).orElse(Step.NEVER_OVER);
+        long abandoned = abandoned(unknown);
+        return unknown.kind().isResilientMap() || abandoned == Step.NEVER_OVER || hasOwnTimesToLive
+                ? settled
+                : Math.min(settled, abandoned + circumstances.stalenessOf(unknown));
+    }
+}
