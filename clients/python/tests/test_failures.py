@@ -4,9 +4,7 @@ from types import SimpleNamespace
 
 import psycopg
 import pytest
-from psycopg.errors import PipelineAborted
 from psycopg.pq import TransactionStatus
-from throughline.connection import cause_of
 from throughline.failures import FailureKind
 from throughline.silence import SocketTimeout
 
@@ -67,15 +65,3 @@ def test_what_can_fail_behind_a_commit_says_nothing_of_it(
 def test_without_a_state_the_answer_is_lost():
     assert FailureKind.of(psycopg.OperationalError("server closed the connection")) is FailureKind.MAYBE_STORED
     assert FailureKind.of(SocketTimeout("silent")) is FailureKind.MAYBE_STORED
-
-
-def test_what_followed_the_query_that_failed_is_told_by_that_one():
-    failed = psycopg.errors.CheckViolation("the key is too long")
-    with pytest.raises(PipelineAborted) as aborted:
-        try:
-            raise failed
-        finally:
-            raise PipelineAborted("pipeline aborted")
-    assert cause_of(aborted.value) is failed
-    alone = PipelineAborted("pipeline aborted")
-    assert cause_of(alone) is alone

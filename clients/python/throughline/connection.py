@@ -2,14 +2,18 @@
 
 import selectors
 import time
+from functools import cached_property
 from typing import Any, Dict, Generator, List, Optional, Sequence, Tuple, TypeVar
 
 import psycopg
 from psycopg import sql
+from psycopg.adapt import Transformer
 from psycopg.conninfo import conninfo_attempts, conninfo_to_dict, make_conninfo
+from psycopg.pq import PipelineStatus
 from psycopg.rows import TupleRow
 
 from throughline import statements
+from throughline.pipeline import Rows, round_trip
 from throughline.pooler import refuse_unless_session
 from throughline.search import Search
 from throughline.server import ReadOnlyHost, Server, StandbyHost, only_primary
@@ -121,17 +125,21 @@ class ShardConnection(psycopg.Connection[TupleRow]):
         if notice.severity_nonlocalized == "WARNING" and (notice.source_file or _SYNCREP).endswith(_SYNCREP):
             self.warned = True
 
-    def in_one_round_trip(self, queries: Sequence[Tuple[sql.Composed, Dict[str, Any]]]) -> "List[psycopg.Cursor[TupleRow]]":
+    def in_one_round_trip(self, queries: Sequence[Tuple[sql.Composed, Dict[str, Any]]]) -> List[Rows]:
         """A message for each query, and one answer to all.
 
         Not one string of them: a session looks for changed settings between messages, never within one, so what comes
         after the COMMIT in the same string still sees the replication of before.
         """
         try:
-            with self.pipeline():
-                return [self.execute(query, parameters) for query, parameters in queries]
-        except psycopg.errors.PipelineAborted as aborted:
-            raise cause_of(aborted) from aborted
+            return self.wait(round_trip(self.pgconn, self._transformer, queries))
+        finally:
+            if not self.closed and self.pgconn.pipeline_status != PipelineStatus.OFF:
+                self.close()
+
+    @cached_property
+    def _transformer(self) -> psycopg.abc.Transformer:
+        return Transformer(self)
 
     def wait(self, gen: Generator[Any, Any, R], *args: Any, **kwargs: Any) -> R:
         server: Optional[Server] = getattr(self, "server", None)
@@ -160,9 +168,3 @@ class ShardConnection(psycopg.Connection[TupleRow]):
             self.rollback()
         except psycopg.Error:
             self.close()
-
-
-def cause_of(aborted: psycopg.Error) -> psycopg.Error:
-    """What a query after the one that failed is told says nothing."""
-    cause = aborted.__context__
-    return cause_of(cause) if isinstance(cause, psycopg.Error) else aborted

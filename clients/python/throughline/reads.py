@@ -73,7 +73,8 @@ class WaitingReads:
     def next_with(self, read: Read) -> list[Read]:
         """This one, as long as it waits, and those that have waited longest."""
         with self._lock:
-            reads = list(islice({read: None, **self._reads}, self._batch_limit)) if read in self._reads else []
+            others = (each for each in self._reads if each is not read)
+            reads = [read, *islice(others, self._batch_limit - 1)] if read in self._reads else []
             for each in reads:
                 withdraw = self._reads.pop(each)
                 withdraw()

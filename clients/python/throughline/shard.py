@@ -22,6 +22,7 @@ from throughline.lane import LaneClosed, LaneFull, Lanes, RowMoved, connections_
 from throughline.lock_holders import lock_holders
 from throughline.operation import Operation, Verb
 from throughline.own_rights import Denial, OwnRights
+from throughline.pipeline import Rows
 from throughline.read_only import ReadOnlyWatch
 from throughline.reads import Read, WaitingReads, wait_for_company
 from throughline.routes import Placement, read_routes, refuse_if_restored
@@ -565,7 +566,7 @@ def _refuse(reads: List[Read], denial: Optional[Denial]) -> bool:
     return denial is not None
 
 
-def _row(cursor: "psycopg.Cursor[Any]") -> Any:
+def _row(cursor: Rows) -> Any:
     row = cursor.fetchone()
     if row is None:
         raise psycopg.InternalError("the statement brought no row")
