@@ -11,6 +11,7 @@ import throughline
 import yaml
 from hazelcast import HazelcastClient
 from hazelcast.proxy.map import BlockingMap
+from throughline.workers import on_new_thread
 
 from counts import Counts
 from grid_under_test import GridUnderTest
@@ -106,14 +107,19 @@ def fresh_key() -> str:
     return f"python-{uuid.uuid4()}"
 
 
+def from_new_thread(call: Callable[..., Any], *arguments: Any) -> Any:
+    """One thread's calls of a key wait for each other, and those of different threads do not."""
+    return on_new_thread(lambda: call(*arguments), "caller").result()
+
+
 def fresh_key_where(condition: Callable[[str], bool]) -> str:
     return next(key for key in iter(fresh_key, None) if condition(key))
 
 
 def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
-    """A test that was skipped has shown nothing. A machine may lack PgBouncer, as it may for the Java tests; CI installs it."""
+    """A test that was skipped or expects to fail has shown nothing. A machine may lack PgBouncer, but CI installs it."""
     reporter = session.config.pluginmanager.get_plugin("terminalreporter")
-    skipped = reporter.stats.get("skipped", []) if reporter is not None else []
+    skipped = [report for kind in ("skipped", "xfailed", "xpassed") for report in reporter.stats.get(kind, [])] if reporter else []
     excuses = ("PgBouncer is not installed", "npm is not installed", "a shallow clone lacks commit")
     if any(all(excuse not in str(report.longrepr) for excuse in excuses) for report in skipped):
         session.exitstatus = pytest.ExitCode.TESTS_FAILED

@@ -7,31 +7,29 @@ from concurrent.futures import Future
 from typing import Any
 
 import pytest
-from throughline.aio import AsyncResilientMap
+from throughline import ResilientGrid
+from throughline.futures import succeeded
 from throughline.wakeups import Wakeups
 
 
 @pytest.mark.parametrize("name, many", [("put_all", {}), ("put_each", {}), ("get_all", []), ("get_each", [])])
-def test_other_tasks_go_on_while_many_operations_begin(name: str, many: Any):
+def test_other_tasks_go_on_while_many_operations_begin(resilient: ResilientGrid, monkeypatch: pytest.MonkeyPatch, name: str, many: Any):
     other_went_on = threading.Event()
-
-    class Operations:
-        def __getattr__(self, name: str) -> Any:
-            return self.begin
-
-        def begin(self, many: Any) -> "Future[bool]":
-            begun: Future[bool] = Future()
-            begun.set_result(other_went_on.wait(10))
-            return begun
+    monkeypatch.setattr("throughline.map_operations.side_by_side", lambda *_: succeeded(other_went_on.wait(10)))
 
     async def other() -> None:
         other_went_on.set()
 
     async def both() -> Any:
-        map: Any = AsyncResilientMap(Operations())  # type: ignore[arg-type]
-        return (await asyncio.gather(getattr(map, name)(many), other()))[0]
+        return (await asyncio.gather(getattr(resilient.async_map("kv"), name)(many), other()))[0]
 
     assert asyncio.run(both())
+
+
+def waiter_of(wakeups: Wakeups, operation: "Future[str]") -> "asyncio.Future[str]":
+    waiter = asyncio.get_running_loop().create_future()
+    wakeups.pass_on(operation, waiter)
+    return waiter
 
 
 def test_operations_that_end_together_wake_the_loop_once_and_are_not_kept(monkeypatch: pytest.MonkeyPatch):
@@ -39,7 +37,7 @@ def test_operations_that_end_together_wake_the_loop_once_and_are_not_kept(monkey
         loop, wakeups, wakes = asyncio.get_running_loop(), Wakeups(), []
         monkeypatch.setattr(loop, "_write_to_self", lambda: wakes.append(True))
         operations: list[Future[str]] = [Future() for _ in range(3)]
-        cancelled, failed, done = map(wakeups.result, operations)
+        cancelled, failed, done = (waiter_of(wakeups, operation) for operation in operations)
         cancelled.cancel()
         operations[0].set_result("nobody waits")
         operations[1].set_exception(ValueError("no"))
@@ -57,7 +55,7 @@ def test_an_operation_may_end_after_its_loop_and_the_next_loop_is_woken(caplog: 
     wakeups, operation = Wakeups(), Future()
 
     async def wait(seconds: float) -> str:
-        return await asyncio.wait_for(wakeups.result(operation), seconds)
+        return await asyncio.wait_for(waiter_of(wakeups, operation), seconds)
 
     with pytest.raises(asyncio.TimeoutError):
         asyncio.run(wait(0))

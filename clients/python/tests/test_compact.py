@@ -105,6 +105,18 @@ def test_tasks_that_use_a_new_class_at_once_all_succeed(connect: Connect):
     assert asyncio.run(calls()) == customers
 
 
+@pytest.mark.parametrize("in_key", [True, False], ids=["key", "value"])
+def test_a_put_that_waits_for_its_schema_is_not_overtaken(connect: Connect, key: str, in_key: bool):
+    objects, customer = connect().async_map("objects"), Customer(key, 36)
+    place = customer if in_key else key
+
+    async def calls() -> Any:
+        await asyncio.gather(objects.put(place, customer), objects.remove(place), objects.put(place, "last"))
+        return (await objects.get(place)).value
+
+    assert asyncio.run(calls()) == "last"
+
+
 def test_an_older_schema_is_read_from_the_shard_while_no_member_answers(connect: Connect, grid: GridUnderTest, key: str):
     connect(with_age=False).map("objects").put(key, Customer("Ada"))
     objects = connect().map("objects")

@@ -14,6 +14,7 @@ from throughline import ServedBy
 from throughline.breaker import Work
 from throughline.copies import DirectWrite
 from throughline.fallbacks import Fallbacks, Route
+from throughline.key_order import Turn
 from throughline.operation import Verb
 from throughline.resilient_write import ResilientPut, ShardWrite
 from throughline.settings import Settings
@@ -65,7 +66,7 @@ def put(fallbacks: Fallbacks, route: Route, error: Exception) -> ServedBy:
     member = Member(error)
     write = DirectWrite(Kind.PUT, route.operation, fallbacks.settings.maps["kv"], "v", None, 1000)
     queues = WriteQueues(fallbacks.placement, write.map, member)
-    return ResilientPut(route, write, member, member, fallbacks.timeouts, queues).start("v").result(10)
+    return ResilientPut(route, write, member, member, fallbacks.timeouts, queues).start("v", Turn()).result(10)
 
 
 def refusal(code: str) -> HazelcastError:
@@ -135,7 +136,7 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
 
     def remove() -> "Future[ServedBy]":
         write = DirectWrite(Kind.REMOVE, route.operation, fallbacks.settings.maps["kv"], None, None, 1000)
-        return ShardWrite(route, fallbacks.timeouts).start(write, queues)
+        return ShardWrite(route, fallbacks.timeouts).start(write, queues, Turn())
 
     remove().result(10)
     for _ in range(3):

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import throughline
-from conftest import PATIENT, changed_settings, fresh_key
+from conftest import PATIENT, changed_settings, fresh_key, from_new_thread
 from grid_under_test import GridUnderTest
 from hazelcast import HazelcastClient
 from hazelcast.config import InMemoryFormat, NearCacheConfig
@@ -227,7 +227,7 @@ def test_a_get_while_its_own_put_waits_for_a_lock_leaves_no_old_copy(
     map = losing_invalidations(connect("kv")).map("kv")
     kv.lock(key)
     try:
-        put = map._operations.put(key, "new")
+        put = from_new_thread(map._operations.put, key, "new")
         await_copy(map, key, "old", gets)
     finally:
         kv.unlock(key)

@@ -10,7 +10,7 @@ import pytest
 import throughline
 from throughline import ServedBy
 
-from conftest import Open, fresh_key
+from conftest import Open, fresh_key, from_new_thread
 from grid_under_test import GridUnderTest
 from shards import Shards
 from test_key_formats import eventually
@@ -82,7 +82,7 @@ def test_an_operation_past_the_queue_limit_ends_at_once(
             )
             # The member holds the attempts, which may be written as soon as the row is free. Their fallbacks get twice the room.
             with no_timeouts(resilient):
-                *let_in, beyond = (map._operations.put(key, "late") for _ in range(3))
+                *let_in, beyond = (from_new_thread(map._operations.put, key, "late") for _ in range(3))
             waiting += let_in
             with pytest.raises(throughline.UnknownOutcomeError) as unknown:
                 beyond.result(60)

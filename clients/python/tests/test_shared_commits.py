@@ -11,7 +11,7 @@ from unittest.mock import patch
 
 import pytest
 import throughline
-from conftest import PATIENT, Open, fresh_key, fresh_key_where
+from conftest import PATIENT, Open, fresh_key, fresh_key_where, from_new_thread
 from grid_under_test import GridUnderTest
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
@@ -159,7 +159,7 @@ def test_batches_write_every_kind_of_map(resilient: throughline.ResilientGrid, n
 def test_of_a_keys_waiting_writes_only_the_newest_is_sent(resilient: throughline.ResilientGrid, shards: Shards):
     kv, (key,) = resilient._operations("kv"), keys_of_shard(shards, 1)
     with piling_up(resilient):
-        calls = [kv.put(key, f"put {number}") for number in range(50)]
+        calls = [from_new_thread(kv.put, key, f"put {number}") for number in range(50)]
     assert all_from_the_shard(calls)
     (row,) = shards.rows("kv", key)
     assert (row.value, len(row.operations)) == ("put 49", 1)
@@ -170,7 +170,7 @@ def test_a_trigger_sees_every_value_of_a_key(resilient: throughline.ResilientGri
     kv, (key,) = resilient._operations("kv"), keys_of_shard(shards, 1)
     with trigger(grid, "IF new.value = 'bad' THEN RAISE 'bad value'; END IF"):
         with piling_up(resilient):
-            bad, good = kv.put(key, "bad"), kv.put(key, "good")
+            bad, good = kv.put(key, "bad"), from_new_thread(kv.put, key, "good")
         assert good.result(SOON) is ServedBy.SHARD
         assert "bad value" in str(bad.exception(SOON))
     assert shards.value("kv", key) == "good"
@@ -245,7 +245,7 @@ def test_a_failing_a_locked_and_a_slow_row_harm_only_themselves(open_resilient: 
             eventually(lambda: set(kv._queues._queues[SHARD, Kind.PUT]._suspects) == {locked, slow})
 
             with piling_up(resilient):
-                held.append(kv.put(locked, "after"))
+                held.append(from_new_thread(kv.put, locked, "after"))
                 calls = [kv.put(key, "w") for key in others]
             assert all_from_the_shard(calls)
             assert commits(grid, "kv", others) == 1, "a later write of the locked key breaks no batch"
@@ -263,7 +263,7 @@ def test_the_writes_of_a_locked_key_have_a_queue_limit_of_their_own(open_resilie
         psql.execute("SELECT FROM kv.entries WHERE key = %s FOR UPDATE", [locked])
         calls = []
         for _ in range(20):
-            calls.append(kv.remove(locked))
+            calls.append(from_new_thread(kv.remove, locked))
             assert kv.remove(other).result(SOON) is ServedBy.SHARD
             eventually(lambda: locked in kv._queues._queues[SHARD, Kind.REMOVE]._suspects)
     assert {error.code for call in calls if (error := call.exception(SOON))} == {"OVERLOADED"}
@@ -328,7 +328,7 @@ def test_reads_get_a_connection_and_a_place_while_writes_hang(open_resilient: Op
     kv, (held, other) = resilient._operations("kv"), keys_of_shard(shards, 2)
     kv.put(other, "v").result()
     with held_row(grid, shards, held):
-        writes = [kv.remove(held), kv.put_if_absent(held, "v"), kv.put_if_absent(held, "v")]
+        writes = [kv.remove(held), from_new_thread(kv.put_if_absent, held, "v"), from_new_thread(kv.put_if_absent, held, "v")]
         assert kv.put(other, "w").exception(0).code == "OVERLOADED"
         for _ in range(10):
             assert kv.get(other).result(SOON) == Reading("v", ServedBy.SHARD)

@@ -7,8 +7,9 @@ from typing import Any, Callable, Dict
 
 import pytest
 import throughline
+from throughline.futures import failed
 from throughline.operation import Operation, Verb
-from throughline.side_by_side import Call, Pace, all_written, answers, failed, outcomes, side_by_side
+from throughline.side_by_side import Call, Pace, all_written, answers, outcomes, side_by_side
 
 PACE = Pace(at_once=64, patience=60)
 

@@ -1,7 +1,4 @@
-"""At half of its highest rate, the client holds its puts' latency through faults of the members. Run it with -s to see the figures.
-
-With fewer than four cores, these tests do not show that for the time in which members start, because those take the client's processor.
-"""
+"""At half of its highest rate, the client holds its puts' latency through faults of the members. Run it with -s to see the figures."""
 
 import os
 import subprocess
@@ -20,7 +17,6 @@ pytestmark = pytest.mark.soak
 
 DIRECTORY = Path(__file__).resolve().parents[1] / "target" / "load-grid"
 RECOVERY_SECONDS = 5
-FEW_CORES = (os.cpu_count() or 1) < 4
 
 
 def run(*arguments: str) -> None:
@@ -128,30 +124,22 @@ def test_past_saturation_memory_is_bounded_and_the_client_recovers(client: throu
     after = shown("afterwards", load.between(dropped + RECOVERY_SECONDS, dropped + RECOVERY_SECONDS + 3))
     overload = shown("overload", load.between(begun, dropped))
     print(f"the client held at most {most_held} calls")
-    assert set(overload.failures) <= {"REFUSED OVERLOADED"}
+    assert set(overload.failures) == {"REFUSED OVERLOADED"}
+    assert max(call.seconds for call in overload.calls if isinstance(call.outcome, str)) < 1
     # Each of the two shards has a queue for reads and one for writes, and each queue takes up to twice fallback.queue-limit.
     assert most_held < 2 * 2 * 2 * 1000
     assert len(overload.puts) / overload.seconds > 0.8 * highest_rate
     assert after.failures == {}
     assert after.direct_share < 0.5
-    while shown("catching up", load.between(time.monotonic(), time.monotonic() + 1)).put_seconds(0.99) >= 1:
-        assert time.monotonic() < dropped + 180, "The client does not work off its backlog."
-    print(f"the client had caught up after {time.monotonic() - dropped:.0f} s")
-    if after.put_seconds(0.99) >= 1:
-        pytest.xfail("The backlog waits for the GIL in the callers' event loop, where the client cannot refuse it.")
+    assert after.put_seconds(0.99) < 1
 
 
-def test_with_a_member_frozen_for_twenty_seconds(load: SteadyLoad, members: GridUnderTest, highest_rate: float):
+def test_with_a_member_frozen_for_twenty_seconds(load: SteadyLoad, members: GridUnderTest):
     begun = time.monotonic()
     with members.stalled(members.members[0]):
         time.sleep(20)
-    if FEW_CORES:
-        # Its replacement fills two cores while it joins, and half of the highest rate is then more than the client can do.
-        load.set_rate(highest_rate / 8)
     time.sleep(2)  # It learns that it has been removed.
-    well = when_well(members)
-    load.set_rate(highest_rate / 2)
-    assert_rate_is_held(load, begun, well)
+    assert_rate_is_held(load, begun, when_well(members))
 
 
 def test_with_all_members_killed(load: SteadyLoad, members: GridUnderTest):
@@ -166,5 +154,4 @@ def test_with_all_members_killed(load: SteadyLoad, members: GridUnderTest):
     assert whole.failures == {}
     assert down.put_seconds(0.99) < 1
     assert after.direct_share < 0.5
-    if whole.put_seconds(0.99) >= 1 and FEW_CORES:
-        pytest.xfail("Three starting JVMs leave the client too little of this machine's processors.")
+    assert whole.put_seconds(0.99) < 1

@@ -13,7 +13,7 @@ from pathlib import Path
 import psycopg
 import pytest
 import throughline
-from conftest import PATIENT, changed_settings
+from conftest import PATIENT, changed_settings, from_new_thread
 from grid_under_test import GridUnderTest
 from hazelcast import HazelcastClient
 from hazelcast.core import HazelcastJsonValue
@@ -191,7 +191,7 @@ def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(resilient, databa
             customers.put(second, value(name="Grace", share=2)),
             customers.put(first, value(name="Ada")),
             customers.put(third, value(name="Edsger")),
-            customers.put(second, value(name="Grace Hopper")),
+            from_new_thread(customers.put, second, value(name="Grace Hopper")),
         ]
     assert {put.result(60) for put in puts} == {ServedBy.SHARD}
     query = 'SELECT name, "100%% sure?" FROM customers WHERE id = ANY (%s) ORDER BY id'

@@ -3,23 +3,18 @@
 import asyncio
 from concurrent.futures import Future
 from functools import partial
-from typing import Callable, Dict, Generic, Iterable, Mapping, TypeVar
+from typing import Any, Callable, Dict, Generic, Iterable, Mapping, Optional, TypeVar
 
+from throughline.errors import RefusedError
+from throughline.futures import started
 from throughline.map_operations import MapOperations
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.rows import K
 from throughline.time_to_live import Ttl
 from throughline.wakeups import Wakeups
-from throughline.workers import on_new_thread
 
 V = TypeVar("V")
 T = TypeVar("T")
-
-
-async def _aside(begin: "Callable[[], Future[T]]") -> T:
-    """Thousands of operations take seconds to begin, so a thread of its own does it, and the loop goes on."""
-    under_way: "Future[T]" = await asyncio.wrap_future(on_new_thread(begin, "throughline-begin"))
-    return await asyncio.wrap_future(under_way)
 
 
 class AsyncResilientMap(Generic[V]):
@@ -31,40 +26,92 @@ class AsyncResilientMap(Generic[V]):
     def __init__(self, operations: MapOperations[V]):
         self._operations = operations
         self._wakeups = Wakeups()
+        self._admission = operations.fallbacks.admission
 
     @property
     def name(self) -> str:
         return self._operations.settings.name
 
     async def put(self, key: object, value: V, ttl: Ttl = None) -> ServedBy:
-        return await self._wakeups.result(self._operations.put(key, value, ttl))
+        return await self._call("put", lambda key, value: self._operations.put(key, value, ttl), key, value)
 
     async def get(self, key: object) -> Reading[V]:
-        return await self._wakeups.result(self._operations.get(key))
+        return await self._call("get", self._operations.get, key)
 
     async def remove(self, key: object) -> ServedBy:
-        return await self._wakeups.result(self._operations.remove(key))
+        return await self._call("remove", self._operations.remove, key)
 
     async def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> Decision[V]:
-        return await self._wakeups.result(self._operations.put_if_absent(key, value, ttl))
+        return await self._call("put_if_absent", lambda key, value: self._operations.put_if_absent(key, value, ttl), key, value)
 
     async def replace(self, key: object, expected: V, value: V) -> Decision[V]:
-        return await self._wakeups.result(self._operations.replace(key, expected, value))
+        return await self._call("replace", self._operations.replace, key, expected, value)
 
     async def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
-        return await _aside(partial(self._operations.put_all, dict(entries)))
+        return await self._call("put", partial(self._operations.put_all, dict(entries), aside=True))
 
     async def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
-        return await _aside(partial(self._operations.put_all_direct, dict(entries)))
+        return await self._call("put", partial(self._operations.put_all_direct, dict(entries), aside=True))
 
     async def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
-        return await _aside(partial(self._operations.get_all, list(keys)))
+        return await self._call("get", partial(self._operations.get_all, list(keys), aside=True))
 
     async def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
-        return await _aside(partial(self._operations.put_each, dict(entries)))
+        if self._admission.is_full:
+            return await self._refuse_each("put", entries)
+        return await self._call("put", partial(self._operations.put_each, dict(entries), aside=True))
 
     async def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
-        return await _aside(partial(self._operations.get_each, list(keys)))
+        if self._admission.is_full:
+            return await self._refuse_each("get", keys)
+        return await self._call("get", partial(self._operations.get_each, list(keys), aside=True))
+
+    async def _call(self, name: str, operation: "Callable[..., Future[T]]", *key_and_values: Any) -> T:
+        admission = self._admission
+        if admission.is_full:
+            # A task that tries again at once must leave the loop time to work the backlog off.
+            await asyncio.sleep(0)
+            raise self._overloaded(name)
+        progress = admission.reads if name == "get" else admission.writes
+        waits = admission.must_wait(progress)
+        arguments = self._operations.snapshots(*key_and_values) if waits and key_and_values else key_and_values
+        waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
+        begun: Optional[float] = None
+
+        def begin() -> None:
+            nonlocal begun
+            begun = admission.clock()
+            progress.begun(begun)
+            self._wakeups.pass_on(started(partial(operation, *arguments)), waiter)
+
+        if waits:
+            admission.add(progress, begin)
+        else:
+            begin()
+        admission.unfinished += 1
+        try:
+            return await waiter
+        except asyncio.CancelledError:
+            # The operation continues, and the loop may be about to end.
+            while begun is None:
+                admission.begin_next()
+            raise
+        finally:
+            admission.unfinished -= 1
+            if begun is not None:
+                progress.ended(begun, admission.clock())
+
+    async def _refuse_each(self, name: str, keys: Iterable[K]) -> Dict[K, Outcome[Any]]:
+        await asyncio.sleep(0)
+        return {key: Outcome(None, self._overloaded(name)) for key in keys}
+
+    def _overloaded(self, name: str) -> RefusedError:
+        self._operations.timings.add(name, 0.0, "none", "refused")
+        return RefusedError(
+            "OVERLOADED",
+            f"{name} in map '{self.name}': this event loop makes calls faster than the client ends them, and their backlog has grown by"
+            " fallback.queue-limit. Nothing was sent. Slow down and try again, or use more processes.",
+        )
 
     def __repr__(self) -> str:
         return f"AsyncResilientMap({self.name!r})"

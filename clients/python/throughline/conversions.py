@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
+from hazelcast.serialization.compact import SchemaNotReplicatedError
 from hazelcast.serialization.data import Data
 
-from throughline.rows import Column, Key, KeyType, ValueType
+from throughline.rows import Column, InvalidRow, Key, KeyType, ValueType
 from throughline.serialization import Serialization
 from throughline.settings import KeyFormat, MapSettings, ValueFormat
 
@@ -26,6 +28,16 @@ class Conversions:
 
     def value_column(self, value: object) -> Column:
         return self.values.column(self._serialization.value(value) if self._any_values else value)
+
+    def snapshots(self, key: object, *values: object) -> list[Any]:
+        return [self._snapshot(key, self._any_keys), *(self._snapshot(value, self._any_values) for value in values)]
+
+    def _snapshot(self, thing: object, is_any: bool) -> object:
+        if is_any:
+            # Hazelcast's client passes a Data on unchanged. The call itself deals with what cannot be serialized.
+            with suppress(InvalidRow, SchemaNotReplicatedError):
+                return self._serialization.value(thing)
+        return thing.copy() if isinstance(thing, bytearray) else thing
 
     def from_column(self, column: Column | None) -> Any:
         if column is None:

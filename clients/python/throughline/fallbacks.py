@@ -8,10 +8,12 @@ from uuid import UUID
 
 from hazelcast.partition import PartitionService
 
+from throughline.admission import Admission
 from throughline.breaker import Breaker, Breakers, Work
 from throughline.client_shards import ClientShards
 from throughline.errors import RefusedError
 from throughline.invalidations import SWEEP_SECONDS
+from throughline.key_order import KeyOrder
 from throughline.lane import Lane, connections_for_writes
 from throughline.operation import Operation, Verb
 from throughline.overlay import Overlay
@@ -23,6 +25,7 @@ from throughline.shard import DirectShard
 from throughline.side_by_side import Pace
 from throughline.timeouts import Timeouts
 from throughline.timings import Timings
+from throughline.waiting_writes import WaitingWrites
 
 # Of one call, at one shard.
 _AT_ONCE = 64
@@ -73,6 +76,9 @@ class Fallbacks:
         self.lanes = self.placement.lanes
         self.breakers = Breakers(time.monotonic)
         self.overlays: List[Overlay] = []
+        self.order = KeyOrder()
+        self.waiting_writes = WaitingWrites(settings.write_queue_limit)
+        self.admission = Admission(settings.queue_limit)
         self.timings = Timings()
         self._process = os.getpid()
         self._closed = False
@@ -107,6 +113,12 @@ class Fallbacks:
             # Without its threads it would wait for ever.
             what = f"this client was opened by process {self._process}, from which this one was forked"
             raise refusal("CLIENT_CLOSED", what, "Open one in each process.")
+
+    def finish_waiting_calls(self) -> None:
+        """The calls of cancelled tasks may still wait for their turn, and would be refused after `close`."""
+        if os.getpid() == self._process:
+            self.admission.begin_all()
+            self.waiting_writes.wait_until_ended(self.settings.direct_timeout)
 
     def close(self) -> None:
         """What waits for the cache goes to its shard, and what is under way there ends first."""

@@ -206,6 +206,7 @@ class ResilientGrid:
 
     def close(self) -> None:
         """Ends what is under way at the shards, then closes every connection."""
+        self._fallbacks.finish_waiting_calls()
         self._reports.close()
         if self._owns_client:
             self._client.shutdown()

@@ -7,7 +7,7 @@ is checked, its member asked (cache_try.py), and where that is slow, its shard (
 import time
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, Callable, Dict, Generic, Mapping, Optional, Sequence, TypeVar
+from typing import Any, Callable, Dict, Generic, Hashable, List, Mapping, Optional, Sequence, Tuple, TypeVar
 
 from hazelcast.proxy.map import Map
 
@@ -17,10 +17,13 @@ from throughline.conversions import Conversions
 from throughline.copies import DirectWrite
 from throughline.errors import RefusedError
 from throughline.fallbacks import Fallbacks, Route
+from throughline.futures import failed, flattened
 from throughline.invalidations import Invalidations
+from throughline.key_order import Place, Turn
 from throughline.near_copies import NearCopies
 from throughline.operation import Verb, named
 from throughline.operation_ids import new_id
+from throughline.ordered_calls import Begin, OrderedCalls
 from throughline.outcomes import Decision, Outcome, Reading, ServedBy
 from throughline.overlay import Overlay
 from throughline.resilient_get import ResilientGet
@@ -30,20 +33,26 @@ from throughline.rows import Column, InvalidRow, K
 from throughline.schema_registration import registering_schemas
 from throughline.serialization import Serialization
 from throughline.settings import MapSettings
-from throughline.side_by_side import Call, all_written, answers, failed, outcomes, side_by_side
+from throughline.side_by_side import Call, Pace, all_written, answers, outcomes, side_by_side
 from throughline.statements import Kind
 from throughline.stored_values import StoredValues
 from throughline.through_members import ThroughMembers
 from throughline.time_to_live import Ttl
 from throughline.timings import timed, timed_as
+from throughline.workers import on_new_thread
 from throughline.write_queues import WriteQueues
 
 V = TypeVar("V")
 R = TypeVar("R")
 
+Send = Callable[[Route, DirectWrite, Turn], "Future[R]"]
+
 
 class MapOperations(Generic[V]):
-    """Thread-safe. Raises RefusedError at once for a key or value that can't be a row."""
+    """Thread-safe. Raises RefusedError at once for a key or value that can't be a row.
+
+    Thousands of operations take seconds to begin. With `aside`, a thread of its own does that, so that an event loop can go on.
+    """
 
     def __init__(
         self, fallbacks: Fallbacks, settings: MapSettings, proxy: "Map[Any, Any]", serialization: Serialization
@@ -60,70 +69,86 @@ class MapOperations(Generic[V]):
         self._invalidations = Invalidations(self._cache.evictor, self._overlay, fallbacks.sweeps)
         self._queues = WriteQueues(fallbacks.placement, settings, self._invalidations)
         self._members = ThroughMembers(self._cache, self._conversions, self._invalidations, fallbacks.patience_with_members)
+        self._calls = OrderedCalls(fallbacks, settings, serialization)
 
     @timed
-    @registering_schemas
     def put(self, key: object, value: V, ttl: Ttl = None) -> "Future[ServedBy]":
-        route = self._route(Verb.PUT, key)
-        column = self._column(route, value)
-        write = self._write(route, Kind.PUT, column, ttl=ttl)
-        put = ResilientPut(route, write, self._cache, self._invalidations, self.fallbacks.timeouts, self._queues)
-        cached = self._conversions.values.cached(column)
-        return self._members.put(put.start(cached), route, write, cached)
+        return self._write_one(self._put, Kind.PUT, key, [value], ttl)
 
     @timed
-    @registering_schemas
     def get(self, key: object) -> "Future[Reading[V]]":
-        route = self._route(Verb.LOAD, key)
-        get: ResilientGet[V] = ResilientGet(route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
-        return self._members.get(get.start(), route)
+        return self._calls.reading(partial(self._get, key))
 
     @timed
-    @registering_schemas
     def remove(self, key: object) -> "Future[ServedBy]":
-        route = self._route(Verb.REMOVE, key)
-        return ShardWrite(route, self.fallbacks.timeouts).start(self._write(route, Kind.REMOVE), self._queues)
+        return self._write_one(self._remove, Kind.REMOVE, key, [])
 
     @timed
-    @registering_schemas
     def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> "Future[Decision[V]]":
-        route = self._route(Verb.PUT, key)
-        column = self._column(route, value)
-        write = self._write(route, Kind.PUT_IF_ABSENT, column, ttl=ttl)
-        return self._members.decide(self._decide(route, write, Decision), route, write)
+        return self._write_one(self._decide, Kind.PUT_IF_ABSENT, key, [value], ttl)
 
     @timed
-    @registering_schemas
     def replace(self, key: object, expected: V, value: V) -> "Future[Decision[V]]":
-        route = self._route(Verb.PUT, key)
-        was, column = self._column(route, expected), self._column(route, value)
-        write = self._write(route, Kind.REPLACE, column, was)
-        return self._members.decide(self._decide(route, write, Decision), route, write)
+        return self._write_one(self._decide, Kind.REPLACE, key, [value, expected])
+
+    def put_all(self, entries: Mapping[K, V], aside: bool = False) -> "Future[Dict[K, ServedBy]]":
+        send = partial(self._put_many, self._put_of_many, self.fallbacks.pace, all_written, entries)
+        return self._calls.writing(entries, Kind.PUT, _on_thread(aside, send))
+
+    def put_all_direct(self, entries: Mapping[K, V], aside: bool = False) -> "Future[Dict[K, ServedBy]]":
+        send = partial(self._put_many, self._put_direct, self.fallbacks.pace_of_batches, all_written, entries)
+        return self._calls.writing(entries, ServedBy.SHARD, _on_thread(aside, send))
+
+    def put_each(self, entries: Mapping[K, V], aside: bool = False) -> "Future[Dict[K, Outcome[ServedBy]]]":
+        send = partial(self._put_many, self._put_of_many, self.fallbacks.pace, outcomes, entries)
+        return self._calls.writing(entries, Kind.PUT, _on_thread(aside, send))
+
+    def get_all(self, keys: Sequence[K], aside: bool = False) -> "Future[Dict[K, Reading[V]]]":
+        return self._calls.reading(_on_thread(aside, partial(self._get_all, keys)))
+
+    def get_each(self, keys: Sequence[K], aside: bool = False) -> "Future[Dict[K, Outcome[Reading[V]]]]":
+        return self._calls.reading(_on_thread(aside, partial(self._get_each, keys)))
+
+    def snapshots(self, key: object, *values: V) -> List[Any]:
+        """Returns the arguments of a call that begins later, in a form that the application cannot change meanwhile."""
+        return self._conversions.snapshots(key, *values)
+
+    def _write_one(self, send: "Send[R]", kind: Kind, key: object, values: List[V], ttl: Ttl = None) -> "Future[R]":
+        return self._calls.writing([key], None if kind.conditional else kind, partial(self._write_in_place, send, kind, key, values, ttl))
 
     @registering_schemas
-    def put_all(self, entries: Mapping[K, V]) -> "Future[Dict[K, ServedBy]]":
+    def _write_in_place(self, send: "Send[R]", kind: Kind, key: object, values: List[V], ttl: Ttl, places: List[Place]) -> "Future[R]":
+        return self._calls.write(places[0], *self._checked(send, kind, key, values, ttl))
+
+    def _checked(self, send: "Send[R]", kind: Kind, key: object, values: List[V], ttl: Ttl = None) -> "Tuple[Route, Begin[R]]":
+        """Takes the new value and then the expected one, as far as the write has them."""
+        first = self._route(Verb.REMOVE if kind is Kind.REMOVE else Verb.PUT, key)
+        value, expected, *_ = [*(self._column(first, each) for each in values), None, None]
+        write = self._write(first, kind, value, expected, ttl)
+        # A batch knows a key's newest write by its number, so a write that has waited is made anew in its turn.
+        return first, lambda route, turn: send(route, write if route is first else self._write(route, kind, value, expected, ttl), turn)
+
+    @registering_schemas
+    def _put_many(self, send: "Send[ServedBy]", pace: Pace, end: Callable[[Any], Any], entries: Mapping[K, V], places: List[Place]) -> Any:
         # Every entry is checked before one is sent.
-        calls = {key: self._put_call(key, value) for key, value in entries.items()}
-        return side_by_side(calls, self.fallbacks.pace, all_written)
+        calls: Dict[K, Callable[[], Call[ServedBy]]] = {}
+        for place, (key, value) in zip(places, entries.items()):
+            try:
+                calls[key] = partial(self._calls.one_of_many, place, *self._checked(send, Kind.PUT, key, [value]))
+            except RefusedError as refused:
+                if end is not outcomes:
+                    raise
+                calls[key] = partial(self._calls.refused, place, refused)
+        return side_by_side({key: call() for key, call in calls.items()}, pace, end)
 
     @registering_schemas
-    def put_all_direct(self, entries: Mapping[K, V]) -> "Future[Dict[K, ServedBy]]":
-        calls = {key: self._direct_put_call(key, value) for key, value in entries.items()}
-        return side_by_side(calls, self.fallbacks.pace_of_batches, all_written)
-
-    @registering_schemas
-    def put_each(self, entries: Mapping[K, V]) -> "Future[Dict[K, Outcome[ServedBy]]]":
-        calls = {key: _or_refused(partial(self._put_call, key, value)) for key, value in entries.items()}
-        return side_by_side(calls, self.fallbacks.pace, outcomes)
-
-    @registering_schemas
-    def get_all(self, keys: Sequence[K]) -> "Future[Dict[K, Reading[V]]]":
-        calls = self._by_key(keys, self._get_call)
+    def _get_all(self, keys: Sequence[K], caller: Hashable) -> "Future[Dict[K, Reading[V]]]":
+        calls = self._by_key(keys, partial(self._get_call, caller))
         return side_by_side(calls, self.fallbacks.pace, answers)
 
     @registering_schemas
-    def get_each(self, keys: Sequence[K]) -> "Future[Dict[K, Outcome[Reading[V]]]]":
-        calls = self._by_key(keys, lambda key: _or_refused(partial(self._get_call, key)))
+    def _get_each(self, keys: Sequence[K], caller: Hashable) -> "Future[Dict[K, Outcome[Reading[V]]]]":
+        calls = self._by_key(keys, lambda key: _or_refused(partial(self._get_call, caller, key)))
         return side_by_side(calls, self.fallbacks.pace, outcomes)
 
     def _by_key(self, keys: Sequence[K], call_of: Callable[[K], Call[R]]) -> Dict[K, Call[R]]:
@@ -142,28 +167,36 @@ class MapOperations(Generic[V]):
                 raise self._bad_key(Verb.LOAD, key, "KEY_INVALID", fault, way_out)
         return calls
 
-    def _put_call(self, key: object, value: V) -> Call[ServedBy]:
-        route = self._route(Verb.PUT, key)
-        self._fields(route, self._column(route, value))
-        return Call(route.operation, partial(self.put, key, value))
+    def _put(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[ServedBy]":
+        assert write.value is not None
+        put = ResilientPut(route, write, self._cache, self._invalidations, self.fallbacks.timeouts, self._queues)
+        cached = self._conversions.values.cached(write.value)
+        return self._members.put(put.start(cached, turn), route, write, cached)
 
-    def _direct_put_call(self, key: object, value: V) -> Call[ServedBy]:
-        route = self._route(Verb.PUT, key)
-        return Call(route.operation, partial(self._put_direct, route, self._write(route, Kind.PUT, self._column(route, value))))
+    _put_of_many = timed(_put, "put")
 
     @timed_as("put")
-    def _put_direct(self, route: Route, write: DirectWrite) -> "Future[ServedBy]":
+    def _put_direct(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[ServedBy]":
         assert write.value is not None
         cached = self._conversions.values.cached(write.value)
-        return self._members.put(ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues), route, write, cached)
+        return self._members.put(ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues, turn), route, write, cached)
 
-    def _get_call(self, key: object) -> Call[Reading[V]]:
-        return Call(self._route(Verb.LOAD, key).operation, partial(self.get, key))
+    def _remove(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[ServedBy]":
+        return ShardWrite(route, self.fallbacks.timeouts).start(write, self._queues, turn)
 
-    def _decide(self, route: Route, write: DirectWrite, result: Callable[[bool, Any], R]) -> "Future[R]":
-        return ResilientDecision(
-            route, write, self._overlay, self._invalidations, self.fallbacks.timeouts, self._stored, result
-        ).start()
+    def _decide(self, route: Route, write: DirectWrite, turn: Turn) -> "Future[Decision[V]]":
+        decision = ResilientDecision(route, write, self._overlay, self._invalidations, self.fallbacks.timeouts, self._stored, Decision)
+        return self._members.decide(decision.start(turn), route, write)
+
+    def _get(self, key: object, caller: Hashable) -> "Future[Reading[V]]":
+        route = self._route(Verb.LOAD, key)
+        get: ResilientGet[V] = ResilientGet(route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
+        return self._members.get(self._calls.read(caller, route.operation.key, get.start), route)
+
+    _get_of_many = timed(_get, "get")
+
+    def _get_call(self, caller: Hashable, key: object) -> Call[Reading[V]]:
+        return Call(self._route(Verb.LOAD, key).operation, partial(self._get_of_many, key, caller))
 
     def _route(self, verb: Verb, key: object) -> Route:
         try:
@@ -208,6 +241,10 @@ class MapOperations(Generic[V]):
         ttl_millis = time_to_live.PERMANENT if ttl is None else time_to_live.millis(ttl)
         fields = self._fields(route, value)
         return DirectWrite(kind, route.operation, self.settings, value, expected, new_id(kind), ttl_millis, fields)
+
+
+def _on_thread(aside: bool, begin: "Callable[[Any], Future[R]]") -> "Callable[[Any], Future[R]]":
+    return (lambda argument: flattened(on_new_thread(partial(begin, argument), "throughline-begin"))) if aside else begin
 
 
 def _or_refused(call: Callable[[], Call[R]]) -> Call[R]:

@@ -35,52 +35,57 @@ class ResilientMap(Generic[V]):
         The entry expires after ``ttl``, which is a positive number of seconds or a ``timedelta``, and needs a map with
         ``entry-ttl: row``. Without it, the entry is permanent, unless a plain map has a time to live of its own.
         """
-        return self._operations.put(key, value, ttl).result()
+        return self._in_order().put(key, value, ttl).result()
 
     def get(self, key: object) -> Reading[V]:
         """What was written last, by this client at least; by others at most one time to live ago."""
-        return self._operations.get(key).result()
+        return self._in_order().get(key).result()
 
     def remove(self, key: object) -> ServedBy:
         """Straight at the shard, whether or not there is such a key."""
-        return self._operations.remove(key).result()
+        return self._in_order().remove(key).result()
 
     def put_if_absent(self, key: object, value: V, ttl: Ttl = None) -> Decision[V]:
         """The shard decides, not what the cache holds. It takes ``ttl`` as put does."""
-        return self._operations.put_if_absent(key, value, ttl).result()
+        return self._in_order().put_if_absent(key, value, ttl).result()
 
     def replace(self, key: object, expected: V, value: V) -> Decision[V]:
         """The shard decides, not what the cache holds. JSON and serialized objects are compared byte for byte."""
-        return self._operations.replace(key, expected, value).result()
+        return self._in_order().replace(key, expected, value).result()
 
     def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         """Each entry on its own way, side by side; no transaction.
 
         Ends when all have ended. It is refused only if nothing was stored. Otherwise its error lists the keys.
         """
-        return self._operations.put_all(entries).result()
+        return self._in_order().put_all(entries).result()
 
     def put_all_direct(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:
         """As put_all, but straight to the shards, which is much faster. **Listeners get no event of these puts.**
 
         On a map with interceptors, the entries go through the members.
         """
-        return self._operations.put_all_direct(entries).result()
+        return self._in_order().put_all_direct(entries).result()
 
     def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
         """A reading for each key, of None where it is absent."""
-        return self._operations.get_all(list(keys)).result()
+        return self._in_order().get_all(list(keys)).result()
 
     def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
         """As put_all, and tells for each key what became of it.
 
         Raises for none: what can't be a row is refused, and the others are written.
         """
-        return self._operations.put_each(entries).result()
+        return self._in_order().put_each(entries).result()
 
     def get_each(self, keys: Iterable[K]) -> Dict[K, Outcome[Reading[V]]]:
         """As get_all, and tells for each key what became of it."""
-        return self._operations.get_each(list(keys)).result()
+        return self._in_order().get_each(list(keys)).result()
+
+    def _in_order(self) -> MapOperations[V]:
+        """A blocking call must not overtake the asynchronous calls that its thread has made before."""
+        self._operations.fallbacks.admission.begin_all()
+        return self._operations
 
     def __repr__(self) -> str:
         return f"ResilientMap({self.name!r})"

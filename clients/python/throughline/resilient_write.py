@@ -1,9 +1,10 @@
 """Writes: those that the shard decides in any case, and puts, which the cache is asked for first."""
 
 from concurrent.futures import Future
+from dataclasses import replace
 from typing import Any, Callable, Optional, TypeVar
 
-from throughline.attempt import AttemptEnvelope, SentAttempt
+from throughline.attempt import Attempt, AttemptEnvelope, SentAttempt
 from throughline.breaker import Breaker, Work
 from throughline.cache import Cache
 from throughline.cache_try import CacheTry
@@ -11,6 +12,7 @@ from throughline.copies import Copies, DirectWrite
 from throughline.errors import UnknownOutcomeError
 from throughline.fallbacks import Route
 from throughline.invalidations import Invalidations
+from throughline.key_order import Turn
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import ServedBy
 from throughline.overlay import Overlay
@@ -29,13 +31,15 @@ R = TypeVar("R")
 class _ShardFirst(Running[R]):
     """The cache is told after the shard. While it answers in time, every client sees the outcome as soon as this one does."""
 
+    turn: Turn
+
     def __init__(self, route: Route, timeouts: Timeouts):
         super().__init__(route)
         self._timeouts = timeouts
 
     def _succeed_when(self, told: "Future[None]", result: R, round_trip: float) -> None:
         breaker = self.route.breaker(Work.WRITE)
-        if not breaker.allows():
+        if self.turn.asks_member is False or not breaker.allows():
             self.succeed(result)
             return
         CacheTry(_Told(self, breaker, result, round_trip < self._timeouts.seconds)).start(lambda: told, self._timeouts)
@@ -44,7 +48,8 @@ class _ShardFirst(Running[R]):
 class ShardWrite(_ShardFirst[ServedBy]):
     """A remove, whose tombstone the cache cannot write, or a put whose caller has chosen the shard."""
 
-    def start(self, write: DirectWrite, queues: WriteQueues) -> "Future[ServedBy]":
+    def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> "Future[ServedBy]":
+        self.turn = turn
         pending = PendingWrite(write, Copies(None), Sending(), self.route.shard.patience(self.route.operation), self)
         self.let_in(False, lambda: queues.add(pending))
         return self.result
@@ -77,7 +82,8 @@ class ResilientDecision(_ShardFirst[R]):
         self._values = values
         self._of = result
 
-    def start(self) -> "Future[R]":
+    def start(self, turn: Turn) -> "Future[R]":
+        self.turn = turn
         self.on_lane(False, self._at_the_shard)
         return self.result
 
@@ -99,7 +105,7 @@ class ResilientDecision(_ShardFirst[R]):
 
 
 class _Told:
-    def __init__(self, decision: Running[R], breaker: Breaker, result: R, shard_was_quick: bool):
+    def __init__(self, decision: _ShardFirst[R], breaker: Breaker, result: R, shard_was_quick: bool):
         self._decision = decision
         self._breaker = breaker
         self._result = result
@@ -113,6 +119,7 @@ class _Told:
         self._decision.succeed(self._result)
 
     def given_up(self) -> None:
+        self._decision.turn.member_was_slow = True
         # Where the shard is slow, every member is.
         if self._shard_was_quick:
             self._breaker.failed()
@@ -130,6 +137,8 @@ class ResilientPut(Running[ServedBy]):
     fallback begins, and again if it answers before anything of the fallback was sent; from there on the shard decides.
     """
 
+    _turn: Turn
+
     def __init__(
         self, route: Route, write: DirectWrite, cache: Cache, invalidations: Invalidations, timeouts: Timeouts, queues: WriteQueues
     ):
@@ -145,11 +154,17 @@ class ResilientPut(Running[ServedBy]):
         self._queues = queues
         self._member_was_slow = False
 
-    def start(self, value: Any) -> "Future[ServedBy]":
+    def start(self, value: Any, turn: Turn) -> "Future[ServedBy]":
         """Takes the value as the cache has it."""
-        # While the fallbacks of earlier attempts overflow, another attempt would probably end as unknown. So the lane refuses the put.
-        if not self.route.lane.overflows and self._breaker.allows():
-            self._attempt = self.route.shard.attempt(self._write.id, self._timeouts.seconds)
+        self._turn = turn
+        if turn.asks_member is None:
+            # While the fallbacks of earlier attempts overflow, another attempt would probably end as unknown. So the lane refuses the put.
+            turn.asks_member = not self.route.lane.overflows and self._breaker.allows()
+        if turn.asks_member:
+            if turn.attempt is None:
+                self._attempt = turn.attempt = self.route.shard.attempt(self._write.id, self._timeouts.seconds)
+            else:
+                self._attempt = replace(turn.attempt, attempt=Attempt(turn.attempt.attempt.deadline, self._write.id))
             envelope = AttemptEnvelope(self._attempt.attempt, value)
             key, ttl_millis = self.route.operation.key, self._write.ttl_millis
             CacheTry(self).start(lambda: self._cache.set(key, envelope, ttl_millis), self._timeouts)
@@ -193,6 +208,7 @@ class ResilientPut(Running[ServedBy]):
         return answer.kind is Kind.REFUSED
 
     def given_up(self) -> None:
+        self._turn.member_was_slow = True
         self._fall_back(self._attempt, member_was_slow=True)
 
     def answered_late(self, _: Any) -> None:

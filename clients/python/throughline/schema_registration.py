@@ -14,13 +14,14 @@ from typing import Any, TypeVar, cast
 from hazelcast.serialization.compact import SchemaNotReplicatedError
 
 from throughline.errors import RefusedError
+from throughline.futures import copy_outcome
 from throughline.member_answer import MemberAnswer
 
 F = TypeVar("F", bound=Callable[..., Any])
 
 
 def registering_schemas(method: F) -> F:
-    """Decorates a method of MapOperations that serializes everything before it sends anything. It does not block the caller."""
+    """Decorates a method of MapOperations or OrderedCalls that serializes everything before it sends anything. It does not block."""
 
     @wraps(method)
     def begin(operations: Any, *arguments: Any) -> Any:
@@ -48,7 +49,7 @@ class _Delayed:
     def resume(self, registration: Future[None]) -> None:
         try:
             self._check(registration.exception())
-            self._begin().add_done_callback(self._end)
+            self._begin().add_done_callback(partial(copy_outcome, self.result))
         except BaseException as error:  # noqa: BLE001 - The future carries it to the caller.
             self.result.set_exception(error)
 
@@ -57,10 +58,3 @@ class _Delayed:
             cause = MemberAnswer.of(error).story.partition("\n")[0]
             what = f"the members did not register its schema ({type(error).__name__}: {cause})"
             raise self.refusal("SCHEMA_MISSING", what, "Try again when the members and shards are available.") from error
-
-    def _end(self, operation: Future[Any]) -> None:
-        error = operation.exception()
-        if error is None:
-            self.result.set_result(operation.result())
-        else:
-            self.result.set_exception(error)

@@ -114,6 +114,7 @@ class Settings:
     queue_limit: int
     read_batch_limit: int
     write_batch_limit: int
+    write_queue_limit: int
     # Whether the user and the password are the client's own login, and not the file's.
     own_login: bool = False
     # The mode of the block security, or an empty text if the file has no such block.
@@ -193,6 +194,7 @@ def _settings(path: Path, root: Section, login: Optional[Login]) -> Settings:
         connections=fallback.number("connections"),
         queue_limit=fallback.number("queue-limit"),
         read_batch_limit=read.number("batch-limit"),
+        write_queue_limit=write.number("queue-limit"),
         write_batch_limit=write.number("batch-limit"),
         own_login=login is not None,
         security_mode=root.section("security").text("mode") if root.has("security") else "",

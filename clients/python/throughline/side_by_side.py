@@ -4,11 +4,12 @@ import threading
 import time
 from collections import deque
 from concurrent.futures import Future
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Callable, Deque, Dict, Generic, Hashable, List, Optional, Tuple, TypeVar
 
 from throughline.errors import RefusedError, ThroughlineError, UnknownOutcomeError
+from throughline.futures import failed, started
 from throughline.operation import Operation, shown
 from throughline.outcomes import Outcome
 
@@ -25,10 +26,12 @@ class Call(Generic[R]):
 
     Attributes:
         operation: None where it can't be sent.
+        withdraw: gives the call up, or returns False if it has begun out of turn.
     """
 
     operation: Optional[Operation]
     begin: Callable[[], "Future[R]"]
+    withdraw: Callable[[], bool] = field(default=lambda: True)
 
 
 @dataclass(frozen=True)
@@ -86,12 +89,6 @@ def outcomes(ended: Dict[K, "Future[R]"]) -> Dict[K, Outcome[R]]:
 def _outcome(future: "Future[R]") -> Outcome[R]:
     error = future.exception()
     return Outcome(None, error) if isinstance(error, ThroughlineError) else Outcome(future.result(), None)
-
-
-def failed(error: Exception) -> "Future[R]":
-    future: "Future[R]" = Future()
-    future.set_exception(error)
-    return future
 
 
 class _SideBySide(Generic[K, R, T]):
@@ -162,14 +159,10 @@ class _Row(Generic[K, R]):
 
     def _start(self, key: K, call: Call[R]) -> None:
         begun = time.monotonic()
-        if call.operation and begun - self._sign_of_life >= self._pace.patience:
+        if call.operation and begun - self._sign_of_life >= self._pace.patience and call.withdraw():
             self._leave(key, failed(self._silent(call.operation)))
             return
-        try:
-            future = call.begin()
-        except Exception as error:
-            future = failed(error)
-        future.add_done_callback(partial(self._ended, key, begun))
+        started(call.begin).add_done_callback(partial(self._ended, key, begun))
 
     def _silent(self, operation: Operation) -> ThroughlineError:
         return operation.refused(

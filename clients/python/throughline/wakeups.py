@@ -23,11 +23,9 @@ class Wakeups:
         self._lock = threading.Lock()
         self._due: dict[asyncio.AbstractEventLoop, list[tuple[asyncio.Future[Any], Any, BaseException | None]]] = {}
 
-    def result(self, operation: Future[T]) -> asyncio.Future[T]:
-        """Other tasks get a turn even if the operation has ended already. Cancelling the result leaves the operation alone."""
-        waiter: asyncio.Future[T] = asyncio.get_running_loop().create_future()
+    def pass_on(self, operation: Future[T], waiter: asyncio.Future[T]) -> None:
+        """Other tasks get a turn even if the operation has ended already. Cancelling the waiter leaves the operation alone."""
         operation.add_done_callback(partial(self._ended, waiter))
-        return waiter
 
     def _ended(self, waiter: asyncio.Future[T], operation: Future[T]) -> None:
         loop, error = waiter.get_loop(), operation.exception()
