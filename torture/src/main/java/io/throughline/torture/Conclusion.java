@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.throughline.cli.ExitCode;
 import io.throughline.mapstore.json.Json;
 import io.throughline.torture.grid.FeedCounts;
+import io.throughline.torture.history.Observations;
 import io.throughline.torture.page.JsonForm;
 import io.throughline.torture.page.TortureResult;
 import java.nio.file.Path;
@@ -59,6 +60,11 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
         if (evidence.moves() != null) {
             remarks.add(evidence.moves().sentences());
         }
+        Observations seen = evidence.observations();
+        if (!seen.equals(Observations.NONE)) {
+            remarks.add("A listener heard " + seen.events().size() + " events, and "
+                    + seen.caches().size() + " query caches were read.");
+        }
         if (!evidence.nearCached().isEmpty()) {
             remarks.add("The clients " + evidence.nearCached() + " had a Near Cache.");
         }
@@ -85,6 +91,8 @@ record Conclusion(TortureResult result, Evidence evidence, Path folder) {
                 .put("direct", evidence.direct().cardinality())
                 .put("combined", evidence.combined())
                 .put("sharedCommits", evidence.sharedCommits())
+                .put("events", evidence.observations().events().size())
+                .put("queryCaches", evidence.observations().caches().size())
                 .put("nodesRead", evidence.rows().nodes().size())
                 .put("folder", exitCode() == ExitCode.DONE ? "" : folder.toString());
         ObjectNode failures = json.putObject("failures");

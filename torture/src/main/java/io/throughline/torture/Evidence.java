@@ -4,6 +4,7 @@ import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.history.Failure;
 import io.throughline.torture.history.Fault;
+import io.throughline.torture.history.Observations;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.moves.MoveCounts;
@@ -48,6 +49,7 @@ record Evidence(
         FeedCounts feed,
         long combined,
         long sharedCommits,
+        Observations observations,
         Whereabouts whereabouts,
         List<Failure> resilientFailures,
         @Nullable MoveCounts moves) {

@@ -58,6 +58,7 @@ final class Judgement {
                 .check(
                         evidence.operations().stream().map(gap::excuse).toList(),
                         key -> gap.excuse(key, stored(evidence.rows(), key)))
+                .with(BackgroundWork.findings(evidence, circumstances, troubles))
                 .with(NeedlessFailures.in(evidence.resilientFailures(), troubles));
     }
 

@@ -20,11 +20,13 @@ import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.InvalidationLoss;
 import io.throughline.torture.clients.LocalClient;
 import io.throughline.torture.clients.MapCalls;
+import io.throughline.torture.clients.Observer;
 import io.throughline.torture.clients.ResilientCalls;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.SqlClient;
 import io.throughline.torture.format.Formats;
+import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.grid.TortureUser;
 import io.throughline.torture.history.ClientKind;
@@ -74,6 +76,10 @@ final class Roster {
             case EMBEDDED -> children.embedded(grid, () -> nextNumber(nearCache), clock, nearCache);
             case PYTHON -> children.python(grid, numbers::incrementAndGet, clock);
         };
+    }
+
+    Observer openObserver(KeyTable keys) {
+        return new Observer(config(TortureUser.STOCK), keys, clock);
     }
 
     InterceptorClient openInterceptorClient() {

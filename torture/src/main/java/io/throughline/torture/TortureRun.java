@@ -6,6 +6,7 @@ import io.throughline.torture.clients.Children;
 import io.throughline.torture.clients.ClusterWatch;
 import io.throughline.torture.clients.InterceptorClient;
 import io.throughline.torture.clients.KeyedSeat;
+import io.throughline.torture.clients.Observer;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.format.KeyTable;
@@ -17,6 +18,7 @@ import io.throughline.torture.grid.MetricsWatch;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.MapName;
+import io.throughline.torture.history.Observations;
 import io.throughline.torture.moves.Moves;
 import io.throughline.torture.nemesis.Faults;
 import io.throughline.torture.nemesis.Nemesis;
@@ -90,6 +92,7 @@ final class TortureRun {
         try (MetricsWatch metrics = new MetricsWatch(grid);
                 InterceptorClient interceptor = roster.openInterceptorClient();
                 ClusterWatch cluster = new ClusterWatch(grid, interceptor.client(), clock);
+                Observer observer = plan.keys().contains(Workload.WATCHED) ? roster.openObserver(keys) : null;
                 Moves moves = new Moves(
                         grid,
                         plan.folder().path().resolve("mover.log"),
@@ -101,6 +104,9 @@ final class TortureRun {
             openClients(roster, clock);
             roster.javaClients().forEach(cluster::follow);
             awaitWell(health);
+            if (observer != null) {
+                observer.start(scripts);
+            }
             crew.start();
             plan.keys().stream()
                     .filter(Workload::isScripted)
@@ -138,7 +144,8 @@ final class TortureRun {
                     nemesis.map(Nemesis::events).orElse(List.of()),
                     nemesis.map(Nemesis::unrest).orElse(List.of()),
                     rows,
-                    Stream.concat(ailments.stream(), cluster.ailments().stream())
+                    Stream.of(ailments, cluster.ailments(), observer == null ? List.<String>of() : observer.ailments())
+                            .flatMap(List::stream)
                             .toList(),
                     unanswered,
                     unrecovered,
@@ -147,6 +154,7 @@ final class TortureRun {
                     plan.keepFor() ? metrics.feed() : FeedCounts.NONE,
                     metrics.combined(),
                     sharedCommits.writes(),
+                    observer == null ? Observations.NONE : observer.observations(),
                     cluster.whereabouts(recorder.operations(), keys),
                     recorder.resilientFailures(),
                     plan.moves() ? moves.counts() : null);

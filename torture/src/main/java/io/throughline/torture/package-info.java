@@ -7,8 +7,11 @@
  *       promotion.
  *   <li>{@code --moves} never removes the first two shards, and its tables are small.
  *   <li>Setting the machine's own clock during a run can cause false findings.
- *   <li>{@code lock-keys} locks only keys of {@code kv}, and releases them within the time to live. Calls that ignore locks never write the
- *       {@code locked} keys.
+ *   <li>{@code lock-keys} and {@code kill-locked} lock only keys of {@code kv}. Calls that ignore locks never write the {@code locked} keys.
+ *   <li>{@code hold-bytes} strikes only the first two shards. In a run that has it, a resilient client's connection to a dead or silent
+ *       server is accepted, and then closed or left unanswered.
+ *   <li>Only the plain map has a listener and a query cache. The events of removals are not checked.
+ *   <li>No {@code putAllDirect} is large enough to fill a client's queue of evictions.
  *   <li>The checker would not notice a {@code removeAll} or {@code executeOnEntries} that skips an entry in memory.
  *   <li>The map {@code timed} gets no whole-map calls that write, no {@code setTtl}, no entry processor and no listener.
  *   <li>The map {@code orders} gets no Compact records and no whole-map reads from the rows. The pattern has only one map.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.cli.ExitCode;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
+import io.throughline.torture.history.Observations;
 import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.moves.MoveCounts;
 import io.throughline.torture.page.TortureResult;
@@ -65,6 +66,7 @@ final class ConclusionTest {
                 feed,
                 0,
                 0,
+                Observations.NONE,
                 new Whereabouts(Map.of(), Map.of(), List.of(), List.of(), List.of()),
                 List.of(),
                 moves);

@@ -12,6 +12,7 @@ import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Failure;
 import io.throughline.torture.history.Fault;
+import io.throughline.torture.history.Observations;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Stays;
 import io.throughline.torture.history.Whereabouts;
@@ -263,6 +264,7 @@ final class ExcusesTest {
                 FeedCounts.NONE,
                 0,
                 0,
+                Observations.NONE,
                 new Whereabouts(Map.of(key, 0), owners, shards, migrations, losses),
                 operations.stream()
                         .filter(each -> each.kind().isResilientMap() && each.outcome() != AnswerKind.OK)

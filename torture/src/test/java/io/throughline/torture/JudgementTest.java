@@ -12,6 +12,7 @@ import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Masks;
+import io.throughline.torture.history.Observations;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.nemesis.FaultName;
@@ -62,6 +63,7 @@ final class JudgementTest {
                         FeedCounts.NONE,
                         0,
                         0,
+                        Observations.NONE,
                         new Whereabouts(Map.of(), Map.of(), List.of(), List.of(), List.of()),
                         List.of(),
                         null),

@@ -3,6 +3,7 @@ package io.throughline.torture.check;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.history.Operation;
+import io.throughline.torture.history.OwnTimes;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -48,7 +49,8 @@ public final class Circumstances {
 
     /** Returns how far this operation may be behind, if it may be behind at all, ns. */
     long stalenessOf(Operation operation) {
-        return clockShifted.test(operation) ? staleness + LONGEST_JUMP : staleness;
+        long inMemory = OwnTimes.isLasting(operation.key()) ? staleness - TTL + OwnTimes.LASTING : staleness;
+        return clockShifted.test(operation) ? inMemory + LONGEST_JUMP : inMemory;
     }
 
     /** Only a write that does not depend on the old value is repeated, and only if its owner was lost or a migration gave up on it. */

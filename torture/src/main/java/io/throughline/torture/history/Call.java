@@ -8,7 +8,6 @@ public enum Call {
     PIPELINED("pipelined"),
     GET_ALL("getAll"),
     PUT_ALL("putAll"),
-    PUT_ALL_DIRECT("putAllDirect"),
     REMOVE_ALL("removeAll"),
     EXECUTE_ON_KEY("executeOnKey"),
     EXECUTE_ON_KEYS("executeOnKeys"),
@@ -18,23 +17,24 @@ public enum Call {
     /** {@code lock}, {@code get}, {@code set} and {@code unlock}. */
     LOCK("lock"),
     TRY_LOCK("tryLock"),
-    /** Takes a lock, which its thread holds through other calls. */
-    TAKE_LOCK("take lock"),
-    RELEASE_LOCK("release lock"),
     TRANSACTION("transaction"),
     ONE_PHASE_TRANSACTION("one-phase transaction"),
     XA_TRANSACTION("XA transaction"),
     ONE_PHASE_XA_TRANSACTION("one-phase XA transaction"),
     /** A transaction that writes and is rolled back. */
     ROLLBACK("rollback"),
-    /** A {@code set} with {@link OwnTimes#MAX_IDLE} on a plain map. */
-    SET_MAX_IDLE("with max-idle"),
-    /** A {@code set} with the time to live {@link OwnTimes#LASTING} on a cache map, whose row does not expire. */
-    SET_LASTING("with a long time in memory"),
     SET_TTL("setTtl"),
     EVICT("evict"),
     /** Destroys the whole map, which keeps its rows. */
     DESTROY("destroy"),
+    PUT_ALL_DIRECT("putAllDirect"),
+    /** Takes a lock, which its thread holds through other calls. */
+    TAKE_LOCK("take lock"),
+    RELEASE_LOCK("release lock"),
+    /** A {@code set} with {@link OwnTimes#MAX_IDLE} on a plain map. */
+    SET_MAX_IDLE("with max-idle"),
+    /** A {@code set} with the time to live {@link OwnTimes#LASTING} on a cache map, whose row does not expire. */
+    SET_LASTING("with a long time in memory"),
     /** Reads the memory of the backup that would take the key's partition over. */
     READ_BACKUP("backup"),
     SIZE("size"),

@@ -10,4 +10,9 @@ public final class OwnTimes {
     public static final long LASTING = 30_000_000_000L;
 
     private OwnTimes() {}
+
+    /** Whether this key's old value may stay in memory for {@link #LASTING} if its eviction fails. */
+    public static boolean isLasting(String key) {
+        return key.startsWith("lasting-");
+    }
 }

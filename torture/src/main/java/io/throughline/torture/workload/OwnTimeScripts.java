@@ -12,6 +12,9 @@ final class OwnTimeScripts {
     private static final int KEYS = 4;
     private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
 
+    /** This is longer than the checker lets an entry stay after its last read. */
+    private static final Duration UNREAD = Duration.ofSeconds(9);
+
     /** This many reads outlast both the max-idle time and the map's time to live. */
     private static final int READS = 8;
 
@@ -23,7 +26,7 @@ final class OwnTimeScripts {
         keys.putEach(stage.stock(), Call.SET_MAX_IDLE);
         keepReading(stage, keys.firstHalf());
         keys.secondHalf().getEach(stage.stock());
-        if (stage.pause(BETWEEN_READS.multipliedBy(READS))) {
+        if (stage.pause(UNREAD)) {
             keys.getEach(stage.stock());
         }
     }

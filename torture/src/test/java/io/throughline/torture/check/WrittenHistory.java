@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * p1 size 1         24..25          size returned 1
  * p1 commit e       26..27          a transaction wrote e
  * p1 locked e f     28..29          lock, a get that returned e, a set of f, and unlock
+ * r2 load g         30..31 direct   putAllDirect
+ * p1 idle h         32..33          a set with a max-idle time of 4,000 ms
  * </pre>
  *
  * Ids count from 0. The time to live is 5,000 ms. A semicolon also ends a line.
@@ -122,6 +124,8 @@ public record WrittenHistory(List<Operation> operations, Circumstances circumsta
         return switch (name) {
             case "backup" -> Call.READ_BACKUP;
             case "list" -> Call.ENTRY_SET;
+            case "load" -> Call.PUT_ALL_DIRECT;
+            case "idle" -> Call.SET_MAX_IDLE;
             case "size" -> Call.SIZE;
             case "commit" -> Call.TRANSACTION;
             case "locked" -> Call.LOCK;
@@ -142,7 +146,7 @@ public record WrittenHistory(List<Operation> operations, Circumstances circumsta
     private static Action action(String name, String[] words) {
         return switch (name) {
             case "get", "backup", "list" -> new Action.Get(value(words[0]));
-            case "put", "commit" -> new Action.Put(words[0], ttl(words, 1));
+            case "put", "commit", "load", "idle" -> new Action.Put(words[0], ttl(words, 1));
             case "size" -> new Action.Count(Integer.parseInt(words[0]));
             case "remove" -> new Action.Remove();
             case "swap", "locked" -> new Action.Swap(value(words[0]), words[1]);
