@@ -111,7 +111,6 @@ def test_a_commit_of_a_refused_value_says_so_and_may_store_the_others(
 def test_a_transaction_that_outlives_the_ttl_is_stored(
     client: HazelcastClient, kv: BlockingMap, key: str, shards: Shards
 ):
-    """A locked entry doesn't expire, so that what the commit finds is what the transaction read."""
     for earlier in ("one", "two", "three"):
         kv.set(key, earlier)
     unlocked = fresh_key()

@@ -348,20 +348,26 @@ class MemberEvictionsTest {
     }
 
     @Test
-    void an_eviction_follows_its_partition_when_the_owner_dies_without_answering() {
+    void an_eviction_follows_its_partition_when_the_owner_dies_without_answering() throws Exception {
         HazelcastInstance doomed = grid.join();
         grid.awaitSafe();
         HazelcastInstance informed = newClient();
         try {
             String key = newKeysOf(doomed, 1).get(0);
             grid.kv().set(key, "old", 1, TimeUnit.HOURS);
-            grid.kv().lock(key);
-            CompletableFuture<Void> told = invalidationsOf(informed).of("kv", key);
-            Partitions.awaitOperations(doomed, key, 1);
+            String neighbour = Partitions.neighbourOf(owner, key);
+            grid.kv().set(neighbour, "free");
+            CompletableFuture<Void> told;
+            try (HeldRow held = HeldRow.of(database, "shard-" + (Partitions.of(owner, key) % 2 + 1), neighbour)) {
+                var unused = grid.kv().setAsync(neighbour, "held");
+                Partitions.awaitOperations(doomed, key, 1);
+                told = invalidationsOf(informed).of("kv", key);
+                Partitions.awaitOperations(doomed, key, 2);
 
-            grid.kill(doomed);
+                grid.kill(doomed);
+                held.letGo();
+            }
             grid.awaitSafe();
-            grid.kv().unlock(key);
 
             awaitAll(List.of(told));
             assertNoCopyOf(key);

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
+import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.member.SharedGrid;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -13,27 +16,52 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedGrid.Once.class)
 class OverlayTest {
 
-    /** A lock holds up the attempt and then the eviction, as an owner does that hangs in the middle of a store. */
     @Test
-    void a_key_is_read_from_its_shard_until_its_eviction_was_answered_and_for_one_time_to_live_after(SharedGrid grid) {
+    void a_writer_sees_its_put_in_the_cache_while_another_client_keeps_the_key_locked(SharedGrid grid) {
+        IMap<String, String> holder = grid.client().getMap("kv");
+        String key = grid.freshKey();
+        holder.set(key, "old", 1, TimeUnit.HOURS);
+        holder.lock(key);
         try (TestClient client =
                 TestClient.of(grid, "fallback: {overlay: 1s}\n").warmUp(grid)) {
+            assertThat(client.kv().put(key, "new")).isEqualTo(ServedBy.SHARD);
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                Reading<String> reading = client.kv().get(key);
+                assertThat(reading.value()).isEqualTo("new");
+                return reading.servedBy() == ServedBy.CACHE;
+            });
+            assertThat(holder.get(key)).isEqualTo("new");
+        } finally {
+            holder.unlock(key);
+        }
+    }
+
+    /** The owner waits for a locked row of the same partition, and the eviction waits behind that store. */
+    @Test
+    void a_key_is_read_from_its_shard_until_its_eviction_was_answered_and_for_one_time_to_live_after(SharedGrid grid)
+            throws Exception {
+        String key = grid.freshKey();
+        try (TestClient client = TestClient.of(grid, "fallback: {cache-timeout: 30s, overlay: 1s}\n")
+                        .warmUp(grid);
+                Connection psql = grid.shards()
+                        .connect(grid.shards().shard(grid.shardOf(key)).primary());
+                Statement statement = psql.createStatement()) {
             ResilientMap<String> kv = client.kv();
-            IMap<String, String> owner = grid.client().getMap("kv");
-            String key = grid.freshKey();
-            owner.lock(key);
-            assertThat(kv.put(key, "new")).isEqualTo(ServedBy.SHARD);
-            long written = System.nanoTime();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> System.nanoTime() - written
-                            > Duration.ofMillis(1_500).toNanos());
-            // What such an owner does when it wakes, before it gets to the eviction.
-            owner.putTransient(key, "old", 1, TimeUnit.MINUTES);
-            assertThat(owner.get(key)).isEqualTo("old");
+            IMap<String, String> owner = client.hazelcast().getMap("kv");
+            String neighbour = Partitions.neighbourOf(client.hazelcast(), key);
+            owner.set(key, "old", 1, TimeUnit.MINUTES);
+            owner.set(neighbour, "free");
+            psql.setAutoCommit(false);
+            statement.execute("SELECT FROM kv.entries WHERE key = '" + neighbour + "' FOR UPDATE");
+            var unused = owner.setAsync(neighbour, "held");
+
+            assertThat(kv.replace(key, "old", "new").applied()).isTrue();
+            Thread.sleep(1_500);
             assertThat(kv.get(key)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
 
             long unlocked = System.nanoTime();
-            owner.unlock(key);
+            psql.rollback();
             await().atMost(Duration.ofMinutes(1)).until(() -> "new".equals(owner.get(key)));
             await().atMost(Duration.ofMinutes(1)).until(() -> {
                 Reading<String> reading = kv.get(key);

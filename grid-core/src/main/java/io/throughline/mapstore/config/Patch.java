@@ -118,7 +118,7 @@ public enum Patch {
     TIME_TO_LIVE(
             Kind.CORRECTION,
             LackedBy.ENTERPRISE,
-            "Gives every entry a time to live, and copes with entries that expire during an operation.",
+            "Gives every entry a time to live that no lock extends, and copes with entries that expire during an operation.",
             "An entry with a time to live of 0 stays in memory for ever, even if SQL changes its row. setTtl "
                     + "writes the cached value back to the row. A slow delete can succeed and throw a NullPointerException."),
     INPUT_CHECK(

@@ -77,18 +77,14 @@ class ExpiryTest {
     }
 
     @Test
-    void a_locked_entry_stays_until_it_is_unlocked() {
+    void a_locked_entry_leaves_memory_on_time() {
         kv.lock(key); // first, as a TTL of one second ends with the current one, which may be at once
         try {
             kv.set(key, "locked", 1, TimeUnit.SECONDS);
-            String other = grid.freshKey();
-            kv.set(other, "not locked", 2, TimeUnit.SECONDS);
-            Memory.awaitGone(kv, other);
-            assertThat(Memory.holds(kv, key)).isTrue();
+            Memory.awaitGone(kv, key);
         } finally {
             kv.unlock(key);
         }
-        Memory.awaitGone(kv, key);
         assertThat(kv.get(key)).isEqualTo("locked");
     }
 }

@@ -150,13 +150,14 @@ class FullHeapTest {
             assertThatThrownBy(() -> keys.forEach(key -> {
                         kv.lock(key);
                         locked.add(key);
-                        kv.get(key);
+                        kv.putTransient(key, kv.get(key), 1, TimeUnit.HOURS); // A loaded entry would expire.
                     }))
                     .hasMessageContaining(" OVERLOADED]")
                     .hasMessageContaining("locked");
             assertThat(kv.keySet()).containsAll(locked.subList(0, locked.size() - 1));
         } finally {
             locked.forEach(kv::unlock);
+            locked.forEach(kv::evict);
         }
 
         await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> kv.get(keys.get(299)) != null);

@@ -7,7 +7,6 @@ import com.hazelcast.client.impl.protocol.task.MessageTask;
 import com.hazelcast.client.impl.protocol.task.map.MapEvictMessageTask;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.nio.Connection;
-import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.operationservice.Operation;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
@@ -34,9 +33,7 @@ record ClientEvictions(Node node) implements ClientMessages.Link {
             if (!CopyEviction.isMarked(clientMessage) && !endpoint.getLabels().contains(RawEntries.MEMORY_LABEL)) {
                 return super.prepareOperation();
             }
-            EvictOperation drop = new EvictOperation(parameters.name, parameters.key, false);
-            drop.setThreadId(parameters.threadId);
-            return drop;
+            return CopyEviction.operation(parameters.name, parameters.key);
         }
     }
 }

@@ -4,6 +4,7 @@ import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ThreadUtil;
+import com.hazelcast.map.impl.operation.EvictOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -16,7 +17,20 @@ public final class CopyEviction {
 
     private static final byte[] MARK = "throughline-copy".getBytes(StandardCharsets.UTF_8);
 
+    /**
+     * Our record stores let this thread id pass every lock, and no real thread has it. A subclass of the operation would not do, because
+     * it arrives at another member as Hazelcast's own class. On a member of an earlier release, the eviction waits for the lock.
+     */
+    public static final long THREAD_ID = Long.MIN_VALUE + 1_953_000_001;
+
     private CopyEviction() {}
+
+    /** Returns the operation with which a member drops a copy, even if its key is locked. */
+    public static EvictOperation operation(String map, Data key) {
+        EvictOperation eviction = new EvictOperation(map, key, false);
+        eviction.setThreadId(THREAD_ID);
+        return eviction;
+    }
 
     static ClientMessage request(String map, Data key) {
         return MapEvictCodec.encodeRequest(map, key, ThreadUtil.getThreadId()).add(new ClientMessage.Frame(MARK));

@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.access;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
-import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.List;
@@ -18,8 +17,7 @@ record EmbeddedEvictor(NodeEngineImpl engine) implements Evictor {
     public CompletableFuture<?> evict(String map, Object key) {
         Data data = engine.getSerializationService().toData(key);
         return engine.getOperationService()
-                .createInvocationBuilder(
-                        MapService.SERVICE_NAME, new EvictOperation(map, data, false), partitionOf(data))
+                .createInvocationBuilder(MapService.SERVICE_NAME, CopyEviction.operation(map, data), partitionOf(data))
                 .invoke()
                 .toCompletableFuture();
     }

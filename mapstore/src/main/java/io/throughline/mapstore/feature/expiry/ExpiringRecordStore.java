@@ -209,16 +209,10 @@ class ExpiringRecordStore extends GridRecordStore {
         }
     }
 
-    /** Hazelcast keeps a locked entry until it is unlocked, and a backup's copy for ten more seconds. Neither may outlive its row. */
+    /** Hazelcast keeps a backup's copy for ten more seconds, but no copy may outlive its row. */
     @Override
     public ExpiryReason hasExpired(Data key, long now, boolean backup) {
         return expirySystem.hasExpired(key, now, false);
-    }
-
-    /** Hazelcast does not check the expiry for {@code read-backup-data}. After null, it asks the owner. */
-    @Override
-    public @Nullable Data readBackupData(Data key) {
-        return isExpired(key, getNow(), true) ? null : super.readBackupData(key);
     }
 
     /**

@@ -3,8 +3,8 @@ package io.throughline.mapstore.hazelcast.node;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
-import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import java.util.concurrent.Future;
@@ -31,7 +31,7 @@ public final class Evictions {
         Data data = maps.toData(Serialization.forHazelcast(key));
         try {
             Future<?> unused = engine.getOperationService()
-                    .invokeOnPartitionAsync(MapService.SERVICE_NAME, new LockedToo(map, data), partition);
+                    .invokeOnPartitionAsync(MapService.SERVICE_NAME, CopyEviction.operation(map, data), partition);
         } catch (RuntimeException notEvicted) {
             if (engine.isRunning()) {
                 log.warn(
@@ -39,22 +39,6 @@ public final class Evictions {
                         map,
                         notEvicted);
             }
-        }
-    }
-
-    /**
-     * Hazelcast's own waits for a lock, and what is locked doesn't expire: who holds the lock would read the old value for as long.
-     * Sent to another member, to which the partition has moved just now, it arrives as Hazelcast's own.
-     */
-    private static final class LockedToo extends EvictOperation {
-
-        LockedToo(String map, Data key) {
-            super(map, key, false);
-        }
-
-        @Override
-        public boolean shouldWait() {
-            return false;
         }
     }
 }

@@ -10,6 +10,7 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import io.throughline.mapstore.hazelcast.hook.ClientMessages;
@@ -145,6 +146,7 @@ public final class MemberEvictions implements ClientMessages.Link {
 
         Eviction(MapKey entry, Waiter first) {
             super(entry.map(), entry.key(), false);
+            setThreadId(CopyEviction.THREAD_ID);
             this.entry = entry;
             waiters.add(first);
         }

@@ -9,7 +9,6 @@ import com.hazelcast.internal.util.BiTuple;
 import com.hazelcast.map.impl.MapEntries;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapStoreWrapper;
-import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.map.impl.operation.MapOperation;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.Step;
@@ -20,8 +19,10 @@ import com.hazelcast.map.impl.recordstore.DefaultRecordStore;
 import com.hazelcast.map.impl.recordstore.JsonMetadataStore;
 import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.map.impl.recordstore.expiry.ExpiryMetadata;
+import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.spi.impl.operationservice.OperationService;
 import com.hazelcast.wan.impl.CallerProvenance;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
@@ -524,7 +525,7 @@ public class GridRecordStore extends DefaultRecordStore {
         List<Data> absent = new ArrayList<>();
         for (Data key : keys) {
             boolean there = getRecordOrNull(key, false) != null;
-            if (there && replaceExistingValues && !isLocked(key)) {
+            if (there && replaceExistingValues) {
                 forget(key);
             }
             if (!there || replaceExistingValues) {
@@ -538,7 +539,7 @@ public class GridRecordStore extends DefaultRecordStore {
     /** On backups, too. */
     private void forget(Data key) {
         Future<?> unused = operations()
-                .invokeOnPartitionAsync(MapService.SERVICE_NAME, new EvictOperation(name, key, false), partitionId);
+                .invokeOnPartitionAsync(MapService.SERVICE_NAME, CopyEviction.operation(name, key), partitionId);
     }
 
     private OperationService operations() {
@@ -558,6 +559,31 @@ public class GridRecordStore extends DefaultRecordStore {
         for (ReadListener listener : readListeners) {
             listener.read(this, key, record, now);
         }
+    }
+
+    /** Hazelcast lets no locked entry expire. But SQL and direct writes ignore locks, so a lock does not prove a copy current. */
+    @Override
+    public ExpiryReason hasExpired(Data key, long now, boolean backup) {
+        return expirySystem.hasExpired(key, now, backup);
+    }
+
+    /** Hazelcast's sweep skips locked keys. Near Caches and query caches keep a value until they hear that it has expired. */
+    @Override
+    public void evictExpiredEntries(int percentage, long now, boolean backup) {
+        super.evictExpiredEntries(percentage, now, backup);
+        lockStore.getLockedKeys().forEach(key -> evictIfExpired(key, now, backup));
+    }
+
+    /** Hazelcast does not check the expiry for {@code read-backup-data}. After null, it asks the owner. */
+    @Override
+    public @Nullable Data readBackupData(Data key) {
+        return isExpired(key, getNow(), false) ? null : super.readBackupData(key);
+    }
+
+    /** An operation asks this when it arrives, and otherwise waits for the key's lock. */
+    @Override
+    public boolean canAcquireLock(Data key, UUID caller, long threadId) {
+        return threadId == CopyEviction.THREAD_ID || super.canAcquireLock(key, caller, threadId);
     }
 
     private static boolean isEndless(long ttl) {
@@ -643,12 +669,12 @@ public class GridRecordStore extends DefaultRecordStore {
      * Evicts a key without an operation if there is nothing to drop, and otherwise returns false. The member must own the partition and
      * be able to serve it.
      *
-     * <p>The queue must be empty and the key unlocked, because a load, a store or the lock's holder may have met the row before its change.
+     * <p>The queue must be empty, because a load or a store may have met the row before its change.
      * A load outside the queue sees the new stamp. The backups are not told: a copy that only they have ends within the map's time to live,
      * as the writer's overlay does. That does not hold for an entry with a longer one, so its partition's evictions all take an operation.
      */
     public boolean evictIfAbsent(Data key) {
-        if (!queue().isEmpty() || storage.containsKey(key) || isLocked(key) || latestOwnEnd > getNow() + ttlOfMap()) {
+        if (!queue().isEmpty() || storage.containsKey(key) || latestOwnEnd > getNow() + ttlOfMap()) {
             return false;
         }
         advanceChangeStamp();

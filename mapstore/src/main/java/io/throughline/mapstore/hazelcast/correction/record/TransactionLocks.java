@@ -18,7 +18,6 @@ import com.hazelcast.map.impl.operation.steps.TxnSetOpSteps;
 import com.hazelcast.map.impl.operation.steps.UtilSteps;
 import com.hazelcast.map.impl.operation.steps.engine.State;
 import com.hazelcast.map.impl.operation.steps.engine.StepRunner;
-import com.hazelcast.map.impl.recordstore.expiry.ExpiryReason;
 import com.hazelcast.map.impl.tx.TxnLockAndGetOperation;
 import com.hazelcast.spi.exception.RetryableException;
 import com.hazelcast.spi.exception.RetryableHazelcastException;
@@ -101,7 +100,7 @@ final class TransactionLocks {
         Route answer = Backups.sending(start, Backups::ofOperation, step -> step);
         return step -> {
             if (step == TxnLockAndGetOpSteps.READ) {
-                return RoutedStep.step(this::dropIfExpired, GetOpSteps.READ);
+                return GetOpSteps.READ;
             }
             if (step == UtilSteps.FINAL_STEP) {
                 return RoutedStep.step(
@@ -113,14 +112,6 @@ final class TransactionLocks {
             }
             return step;
         };
-    }
-
-    /** A locked entry doesn't expire, but the reservation must not revive one whose time was up. */
-    private void dropIfExpired(State state) {
-        ExpiryReason expiry = store.getExpirySystem().hasExpired(state.getKey(), state.getNow(), false);
-        if (expiry != ExpiryReason.NOT_EXPIRED && reservations.containsKey(state.getOperation())) {
-            store.evictExpiredEntryAndPublishExpiryEvent(state.getKey(), expiry, false);
-        }
     }
 
     private void lock(State state) {
