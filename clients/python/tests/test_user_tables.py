@@ -211,7 +211,7 @@ def test_conditions_are_decided_by_the_row(resilient, database, key):
     row = customers.put_if_absent(key, value(name="Grace")).current
     assert not customers.replace(key, value(name="other"), value(name="Grace")).applied
     assert customers.replace(key, row, value()).applied
-    assert customers.replace(key, row, value(name="Grace")).applied
+    assert customers.replace(key, value(**dict(sorted(row.loads().items()))), value(name="Grace")).applied
     assert customers.replace(key, row, value(name="Edsger")).current.loads() == {**row.loads(), "name": "Grace", "shout": "GRACE"}
 
     customers.remove(key)

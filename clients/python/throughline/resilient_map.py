@@ -50,7 +50,7 @@ class ResilientMap(Generic[V]):
         return self._in_order().put_if_absent(key, value, ttl).result()
 
     def replace(self, key: object, expected: V, value: V) -> Decision[V]:
-        """The shard decides, not what the cache holds. JSON and serialized objects are compared byte for byte."""
+        """The shard decides, not the cache. It compares rows of your own table by their fields, and other values byte for byte."""
         return self._in_order().replace(key, expected, value).result()
 
     def put_all(self, entries: Mapping[K, V]) -> Dict[K, ServedBy]:

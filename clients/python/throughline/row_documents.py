@@ -22,7 +22,7 @@ _OFFSET = r"(Z|[+-]\d\d(:?\d\d(:\d\d)?)?)"
 
 # PostgreSQL reads 01/02/2026 by the server's DateStyle, drops the time of a date and the offset of a timestamp, and assumes the
 # session's zone where an offset is missing. It would store the letters of Base64 as bytes.
-_SPELLINGS = {
+SPELLINGS = {
     "date": (f"-?infinity|{_DATE}( BC)?", "2026-01-31"),
     "time": (_TIME, "13:30:00"),
     "timestamp": (f"-?infinity|{_DATE}([T ]{_TIME})?( BC)?", "2026-01-31T13:30:00, without an offset"),
@@ -109,9 +109,9 @@ def _is_part(value: Any, column: TableColumn, part: Key) -> bool:
 
 
 def _check_spelling(column: TableColumn, value: Any) -> None:
-    if column.kind not in _SPELLINGS or value is None:
+    if column.kind not in SPELLINGS or value is None:
         return
-    pattern, example = _SPELLINGS[column.kind]
+    pattern, example = SPELLINGS[column.kind]
     if column.array and isinstance(value, list):
         for element in value:
             _check_spelling(column, element)

@@ -16,6 +16,7 @@ from throughline.clock import NO_SPREAD, ClockSpread, ShardClock
 from throughline.commit_guard import CommitGuard, Obstacle
 from throughline.connection import ShardConnection
 from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
+from throughline.expected_row import respelled
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
 from throughline.interceptor_marks import InterceptorMarks
 from throughline.lane import LaneClosed, LaneFull, Lanes, RowMoved, connections_for_writes
@@ -447,7 +448,10 @@ class DirectShard:
                 raise patience.refused_by_database(failure, seal) from failure
             return None
         self._primary.clock.correct(reply.now, asked, time.monotonic())
-        return self.settled(write, reply, deadline, copies, spread, patience)
+        outcome = self.settled(write, reply, deadline, copies, spread, patience)
+        if outcome and not outcome.applied and (again := respelled(write, reply.column)):
+            return self._send(connection, again, copies, patience)
+        return outcome
 
     def spread(self, map: MapSettings, copies: Copies) -> ClockSpread:
         return self._grid.spread_around(self.clock, copies.first_sent) if self._grid and copies.may_arrive and not map.shape else NO_SPREAD

@@ -530,7 +530,12 @@ class SerializedMapsTest {
                 .hasMessageContaining("customers_full_name_check");
         assertThatThrownBy(() -> grid.map("customers", Long.class).put(3L, new Order("tea", 1)))
                 .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "has no column");
-        assertThatThrownBy(() -> customers.replace(1L, new Customer(1, "a", 1), new Customer(1, "b", 1)))
-                .hasMessageContainingAll("[REFUSED VALUE_TYPE]", "replace of Hazelcast's IMap");
+        assertThat(customers.replace(1L, new Customer(1, "a", 2), new Customer(1, "b", 1)))
+                .isEqualTo(new Decision<>(false, new Customer(1, "a", 1)));
+        assertThat(customers
+                        .replace(1L, new Customer(1, "a", 1), new Customer(1, "b", 1))
+                        .applied())
+                .isTrue();
+        assertThat(customers.get(1L).value()).isEqualTo(new Customer(1, "b", 1));
     }
 }

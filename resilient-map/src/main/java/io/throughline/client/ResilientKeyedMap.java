@@ -155,7 +155,7 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
      * Decided by the shard. The new entry is permanent.
      *
      * @param expected compared byte for byte: JSON that means the same and is written otherwise is another value, and so
-     *     is an equal object that is serialized otherwise
+     *     is an equal object that is serialized otherwise. A row of your own table is compared field by field.
      */
     public Decision<V> replace(K key, V expected, V value) {
         return join(startReplace(key, expected, value));

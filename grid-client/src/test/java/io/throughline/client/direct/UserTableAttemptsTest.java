@@ -109,7 +109,9 @@ class UserTableAttemptsTest {
         assertThat(run(direct.putIfAbsent(1L, named("b")))).isEqualTo(new DirectOutcome(false, row(1, "a")));
         assertThat(run(direct.replace(1L, named("a"), named("b"))).applied()).isFalse();
         assertThat(run(direct.replace(1L, row(1, "a"), json("{}"))).applied()).isTrue();
-        assertThat(run(direct.replace(1L, row(1, "a"), named("b"))).applied()).isTrue();
+        HazelcastJsonValue spaced =
+                new HazelcastJsonValue(row(1, "a").getValue().replace(",", ", "));
+        assertThat(run(direct.replace(1L, spaced, named("b"))).applied()).isTrue();
         assertThat(name(1)).containsExactly("b");
         run(direct.put(1L, named("c")));
         assertThat(plain.get(1L)).isEqualTo(row(1, "c"));

@@ -1,8 +1,11 @@
 package io.throughline.mapstore.table;
 
 import io.throughline.mapstore.row.ColumnValue;
+import io.throughline.mapstore.row.ExpectedRow;
 import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
+import io.throughline.mapstore.row.ValueType;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +64,27 @@ public record DirectWrite(
                 expected,
                 id,
                 ttlMillis);
+    }
+
+    /**
+     * The shard compares a user's row with the expected value as text. If they differ only in their spelling, this returns the replace that
+     * expects the row's own text. Otherwise it returns null.
+     */
+    public @Nullable DirectWrite respelledAs(@Nullable Object row) {
+        if (expected == null || table().typedColumns().isEmpty() || !(row instanceof String text)) {
+            return null;
+        }
+        ValueType json = table().valueType();
+        return new ExpectedRow(table().typedColumns(), json.fromColumn(expected.column()))
+                        .matches(json.fromColumn(text))
+                ? new DirectWrite(
+                        kind,
+                        address,
+                        value,
+                        new ColumnValue(text, text.getBytes(StandardCharsets.UTF_8).length),
+                        id,
+                        ttlMillis)
+                : null;
     }
 
     /** Describes this write for its errors. */

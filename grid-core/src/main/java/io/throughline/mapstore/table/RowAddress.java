@@ -53,7 +53,8 @@ public record RowAddress(Table table, Key key, int partition, String shard) {
     /** As {@link #check}, for a value that is only compared with the row's. */
     public ColumnValue checkExpected(Object value) {
         try {
-            return table.valueType().check(value, table.config().maxValueBytes());
+            return table.valueType()
+                    .check(table.inAttempt(value), table.config().maxValueBytes());
         } catch (InvalidRowException e) {
             throw operation(Verb.PUT).invalid(e);
         }

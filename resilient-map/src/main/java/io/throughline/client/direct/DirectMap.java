@@ -86,18 +86,9 @@ public final class DirectMap {
     /**
      * Makes the entry permanent, as Hazelcast's replace does.
      *
-     * @param expected compared with the row's value byte for byte
+     * @param expected compared with the row's value byte for byte, and in a user's table field by field
      */
     public DirectOperation replace(Object key, Object expected, Object value) {
-        if (hasRecords()) {
-            throw address(Kind.REPLACE.verb(), key)
-                    .operation(Kind.REPLACE.verb())
-                    .refused(
-                            ErrorCode.VALUE_TYPE,
-                            "PostgreSQL cannot compare a row with a Compact record",
-                            "Use replace of Hazelcast's IMap, or value-format: json.",
-                            null);
-        }
         return write(Kind.REPLACE, key, given(value), given(expected));
     }
 

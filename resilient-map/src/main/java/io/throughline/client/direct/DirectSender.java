@@ -206,8 +206,10 @@ final class DirectSender {
             }
             case CONDITION_FAILED -> {
                 Object column = reply.column();
-                pending.end(new DirectOutcome(
-                        false, column == null ? null : write.address().value(column)));
+                if (!pending.adoptsSpellingOf(column)) {
+                    pending.end(new DirectOutcome(
+                            false, column == null ? null : write.address().value(column)));
+                }
             }
             case OVERTAKEN -> copies.after(reply.notBefore());
             case CHANGED -> {}

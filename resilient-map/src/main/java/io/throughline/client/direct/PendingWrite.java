@@ -41,6 +41,15 @@ final class PendingWrite {
         return write;
     }
 
+    /** Tells whether a replace has failed only because the row is spelled otherwise. Its next copy then expects that spelling. */
+    boolean adoptsSpellingOf(@Nullable Object row) {
+        DirectWrite respelled = write.respelledAs(row);
+        if (respelled != null) {
+            write = respelled;
+        }
+        return respelled != null;
+    }
+
     Key key() {
         return write.address().key();
     }

@@ -64,8 +64,10 @@ final class RefreshOperation extends KeyBasedMapOperation implements BackupAware
         if (!seen.isStill(record) || store.isLocked(dataKey)) {
             return false;
         }
+        // The record store's own comparator would keep 1.5 in memory after a user's row has changed to 1.50.
         if (row != null
-                && store.getValueComparator()
+                && mapServiceContext
+                        .getValueComparatorOf(store.getInMemoryFormat())
                         .isEqual(row, record.getValue(), getNodeEngine().getSerializationService())) {
             store.getExpirySystem().add(dataKey, seen.at(), seen.at());
             store.rowEndsAt(dataKey, end);

@@ -5,6 +5,7 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.IterationType;
 import com.hazelcast.internal.util.SortingUtil;
 import com.hazelcast.internal.util.collection.PartitionIdSet;
+import com.hazelcast.map.impl.MapContainer;
 import com.hazelcast.map.impl.query.AggregationResult;
 import com.hazelcast.map.impl.query.Query;
 import com.hazelcast.map.impl.query.QueryResult;
@@ -15,10 +16,12 @@ import com.hazelcast.query.impl.QueryableEntry;
 import com.hazelcast.query.impl.predicates.PagingPredicateImpl;
 import com.hazelcast.spi.impl.NodeEngine;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
+import io.throughline.mapstore.hazelcast.shared.RowComparator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a query from a map's rows, with the result that Hazelcast's query engine would have gathered from the members. */
@@ -59,19 +62,18 @@ record StoredQueries(StoredRows rows, AnswerBudget budget, QueryResultSizeLimite
         return Query.of(query).predicate(own).iterationType(IterationType.ENTRY).build();
     }
 
-    /** As in Hazelcast, a plain map of objects compares with {@code equals}, and other maps compare bytes. */
+    /** As in Hazelcast, a plain map of objects compares with {@code equals}. */
     boolean containsValue(Data value) {
-        InMemoryFormat format = rows.context()
-                .getMapContainer(rows.table().map())
-                .getMapConfig()
-                .getInMemoryFormat();
+        MapContainer map = rows.context().getMapContainer(rows.table().map());
+        InMemoryFormat format = map.getMapConfig().getInMemoryFormat();
+        Predicate<Data> matches = new RowComparator(map).matching(value);
         Object object = rows.table().config().isPlain() && format == InMemoryFormat.OBJECT
                 ? rows.context().toObject(value)
                 : null;
         return rows.following(() -> {
             AtomicBoolean found = new AtomicBoolean();
             rows.scan(Search.ofAll(true), () -> entry -> {
-                if (object == null ? value.equals(entry.getValueData()) : object.equals(entry.getValue())) {
+                if (object == null ? matches.test(entry.getValueData()) : object.equals(entry.getValue())) {
                     found.set(true);
                 }
                 return !found.get();

@@ -5,6 +5,7 @@ import com.hazelcast.internal.nearcache.impl.invalidation.Invalidator;
 import com.hazelcast.internal.services.RemoteService;
 import com.hazelcast.internal.services.TransactionalService;
 import com.hazelcast.internal.util.ConstructorFunction;
+import com.hazelcast.internal.util.comparators.ValueComparator;
 import com.hazelcast.map.impl.InterceptorRegistry;
 import com.hazelcast.map.impl.LocalMapStatsProvider;
 import com.hazelcast.map.impl.MapContainer;
@@ -41,6 +42,7 @@ public final class MapHooks {
     /** Hazelcast reads this field directly, so overriding its getter is not enough. */
     private static final String DATA_STORE = "mapDataStore";
 
+    private static final String COMPARATOR = "valueComparator";
     private static final String INTERCEPTORS = "interceptorRegistry";
     private static final String FILTERS = "filteringStrategy";
 
@@ -177,12 +179,22 @@ public final class MapHooks {
     /** Checks at the member's start that {@link #replaceDataStore} will work. */
     public static void linkDataStore() throws ReflectiveOperationException {
         PrivateFields.require(abstractRecordStore(), DATA_STORE);
+        PrivateFields.require(abstractRecordStore(), COMPARATOR);
     }
 
     /** Replaces the object through which a new record store calls its map's store. */
     public static void replaceDataStore(DefaultRecordStore records, WriteThroughStore store) {
+        replace(records, DATA_STORE, store);
+    }
+
+    /** Replaces what compares values for {@code replace}, {@code remove} and {@code containsValue}. Not all of them use its getter. */
+    public static void replaceComparator(DefaultRecordStore records, ValueComparator comparator) {
+        replace(records, COMPARATOR, comparator);
+    }
+
+    private static void replace(DefaultRecordStore records, String field, Object value) {
         try {
-            PrivateFields.set(abstractRecordStore(), DATA_STORE, records, store);
+            PrivateFields.set(abstractRecordStore(), field, records, value);
         } catch (ReflectiveOperationException missing) {
             throw new LinkageError(missing.toString(), missing);
         }

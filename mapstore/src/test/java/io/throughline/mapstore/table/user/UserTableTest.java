@@ -46,6 +46,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -56,6 +58,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 /** Maps on tables that Throughline has not made. Each test has tables or keys of its own. */
@@ -121,6 +125,9 @@ class UserTableTest {
             CREATE TABLE changing (id integer PRIMARY KEY, price real, old text);
             CREATE TABLE widened (id integer PRIMARY KEY, price real);
             CREATE TABLE queried (LIKE types INCLUDING ALL);
+            CREATE TABLE people (id integer PRIMARY KEY, name text, email text, visits integer);
+            CREATE TABLE cached_people (LIKE people INCLUDING ALL);
+            CREATE TABLE json_people (LIKE people INCLUDING ALL);
             CREATE TABLE wide (id integer PRIMARY KEY, small text, large text)""";
 
     private static final String MAPS = Shop.map("customers")
@@ -145,6 +152,9 @@ class UserTableTest {
             + Shop.map("changing")
             + Shop.map("widened", "value-format: columns")
             + Shop.map("queried")
+            + Shop.map("people", "value-format: columns")
+            + Shop.map("cached_people", "value-format: columns", "whole-map-calls: memory")
+            + Shop.map("json_people")
             + Shop.map("wide", "max-value-bytes: 100")
             + "whole-map-calls: stored\n";
 
@@ -909,5 +919,41 @@ class UserTableTest {
         }
         assertThat(shop.query("SELECT balance || '/' || changes FROM shop.accounts, shop.totals"))
                 .containsExactly(written ? "5/2" : "100/1");
+    }
+
+    /** Its bytes differ from those of a member's record in the type's name, the order of the strings and the kind of a number. */
+    public record Person(int id, String name, String email, int visits) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"people", "cached_people", "json_people"})
+    void conditions_compare_the_fields_of_a_row_and_not_its_bytes(String name) {
+        IntFunction<Object> ada = visits -> name.startsWith("json")
+                ? json("{ 'visits': %d, 'email': 'a@b', 'name': 'Ada', 'id': 1 }".formatted(visits))
+                : new Person(1, "Ada", "a@b", visits);
+        for (HazelcastInstance caller : List.of(client, grid.member(0), grid.member(1))) {
+            IMap<Integer, Object> map = caller.getMap(name);
+            map.set(1, ada.apply(1), 1, TimeUnit.HOURS);
+            assertThat(map.containsValue(ada.apply(1))).isTrue();
+            for (Object other : List.of(ada.apply(2), json("{'name':'Ada'}"), json("{"), "Ada")) {
+                assertThat(map.containsValue(other)).isFalse();
+                assertThat(map.replace(1, other, ada.apply(9))).isFalse();
+                assertThat(map.remove(1, other)).isFalse();
+            }
+            assertThat(map.replace(1, ada.apply(1), ada.apply(2))).isTrue();
+            map.evict(1);
+            assertThat(map.remove(1, ada.apply(2))).isTrue();
+
+            map.set(1, ada.apply(3));
+            List<Boolean> replaced = caller.executeTransaction(transaction -> List.of(
+                    transaction.getMap(name).replace(1, ada.apply(2), ada.apply(9)),
+                    transaction.getMap(name).replace(1, ada.apply(3), ada.apply(4))));
+            List<Boolean> removed = caller.executeTransaction(transaction -> List.of(
+                    transaction.getMap(name).remove(1, ada.apply(3)),
+                    transaction.getMap(name).remove(1, ada.apply(4)),
+                    transaction.getMap(name).remove(1, ada.apply(4))));
+            assertThat(replaced).containsExactly(false, true);
+            assertThat(removed).containsExactly(false, true, false);
+            assertThat(shop.query("SELECT name FROM shop." + name)).isEmpty();
+        }
     }
 }

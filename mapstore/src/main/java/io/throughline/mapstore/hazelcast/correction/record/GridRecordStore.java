@@ -24,8 +24,11 @@ import com.hazelcast.spi.impl.operationservice.OperationService;
 import com.hazelcast.wan.impl.CallerProvenance;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
+import io.throughline.mapstore.hazelcast.hook.MapHooks;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
+import io.throughline.mapstore.hazelcast.shared.RowComparator;
+import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import io.throughline.mapstore.row.Expiry;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,6 +120,9 @@ public class GridRecordStore extends DefaultRecordStore {
         }
         GridRecordStore records = store.newRecordStore(place);
         SerializedDataStore.putInto(records);
+        if (StoreArguments.of(place.map()).store().readsBack()) {
+            MapHooks.replaceComparator(records, new RowComparator(place.map()));
+        }
         return records;
     }
 

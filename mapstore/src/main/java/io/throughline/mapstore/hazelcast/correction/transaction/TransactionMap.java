@@ -20,6 +20,7 @@ import com.hazelcast.transaction.impl.Transaction;
 import io.throughline.mapstore.hazelcast.correction.index.TypedPredicates;
 import io.throughline.mapstore.hazelcast.hook.CallHooks;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.shared.RowComparator;
 import io.throughline.mapstore.hazelcast.shared.StoreArguments;
 import java.util.Collection;
 import java.util.HashMap;
@@ -91,7 +92,7 @@ public final class TransactionMap extends TransactionalMapProxy {
     public boolean replace(Object key, Object expected, Object update) {
         Objects.requireNonNull(expected, "oldValue can't be null");
         Objects.requireNonNull(update, "newValue can't be null");
-        boolean same = mapServiceContext.toData(expected).equals(mapServiceContext.toData(getForUpdate(key)));
+        boolean same = holds(key, expected);
         if (same) {
             put(key, update);
         }
@@ -112,8 +113,19 @@ public final class TransactionMap extends TransactionalMapProxy {
 
     @Override
     public boolean remove(Object key, Object expected) {
-        readRow(key);
-        return super.remove(key, expected);
+        if (types().columns().isEmpty()) {
+            readRow(key);
+            return super.remove(key, expected);
+        }
+        boolean same = holds(key, Objects.requireNonNull(expected, "value can't be null"));
+        if (same) {
+            delete(key);
+        }
+        return same;
+    }
+
+    private boolean holds(Object key, Object expected) {
+        return new RowComparator(mapServiceContext.getMapContainer(name)).isEqual(expected, getForUpdate(key), ss);
     }
 
     /** Makes the commit depend on the row, if other programs write it too ({@code TransactionRows}). */
