@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param names the members, shards or keys that the fault's target names. It is empty if the fault may have struck any
  * @param ended when the grid was well again
  */
-record Harm(Type type, Set<String> names, long begun, long ended) {
+record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
 
     enum Type {
         /** A member was frozen or killed. */
@@ -54,7 +54,8 @@ record Harm(Type type, Set<String> names, long begun, long ended) {
         for (Fault fault : faults) {
             for (Type type : types(FaultName.of(fault.name()))) {
                 long well = (type == Type.CLOCK ? clocks : rounds).endOfLastBegunBy(fault.begun());
-                harms.add(new Harm(type, names(type, fault), strike(fault), Math.max(fault.ended(), well)));
+                harms.add(new Harm(
+                        type, names(type, fault), strike(fault), fault.ended(), Math.max(fault.ended(), well)));
             }
         }
         return harms;

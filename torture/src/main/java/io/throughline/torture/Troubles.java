@@ -122,17 +122,17 @@ final class Troubles {
             key.ownerChanged.add(stay.to() - MARGIN, stay.to() + MARGIN);
         }
         for (Loss loss : whereabouts.losses()) {
-            if (wasAt(onMembers, loss.member()::equals, loss.at(), loss.at())) {
+            if (ownedWhenLost(key.partition, loss)) {
                 Stream.of(key.moved, key.ownerChanged, key.ownerLost)
                         .forEach(spans -> spans.add(failedAt(loss), loss.at() + MARGIN));
             }
         }
         for (Harm harm : harms) {
             switch (harm.type()) {
-                case MEMBER -> addWhileThere(key.ownerStruck, harm, onMembers);
+                case MEMBER -> addWhileThere(key.ownerStruck, untilReplaced(harm), onMembers);
                 case CUT -> {
-                    addWhileThere(key.ownerStruck, harm, onMembers);
-                    addIfThere(key.cutOff, harm, onMembers, 0);
+                    addWhileThere(key.ownerStruck, untilReplaced(harm), onMembers);
+                    addIfThere(key.cutOff, untilReplaced(harm), onMembers, 0);
                 }
                 // An entry takes its wrong end along when it migrates, and one that was loaded last stays one time to
                 // live more.
@@ -145,6 +145,27 @@ final class Troubles {
             }
         }
         return key;
+    }
+
+    /** A member that is cut off ends up telling its clients that it owns every partition. No migration backs that claim. */
+    private boolean ownedWhenLost(int partition, Loss loss) {
+        List<Stay> stays = owners.getOrDefault(partition, List.of());
+        Predicate<String> lost = loss.member()::equals;
+        long failed = failedAt(loss);
+        return wasAt(stays, lost, loss.at(), loss.at())
+                && (wasAt(stays, lost, failed, failed)
+                        || wasAt(migrations.getOrDefault(partition, List.of()), lost, failed, loss.at()));
+    }
+
+    /** A lost member's successor has the same name, and is unharmed while it gets its partitions. */
+    private Harm untilReplaced(Harm harm) {
+        long over = Math.max(harm.healed(), lastLoss(harm).orElse(harm.ended())) + MARGIN;
+        return new Harm(
+                harm.type(),
+                harm.names(),
+                harm.begun(),
+                harm.healed(),
+                harm.names().isEmpty() ? harm.ended() : Math.min(harm.ended(), over));
     }
 
     /** Clients can go on listing a member long after the fault that has ended it. */
@@ -235,6 +256,10 @@ final class Troubles {
                                 && !harm.strikes(stay.place()))) {
             return OptionalLong.empty();
         }
+        return lastLoss(harm);
+    }
+
+    private OptionalLong lastLoss(Harm harm) {
         return whereabouts.losses().stream()
                 .filter(loss -> harm.strikes(loss.member()) && harm.overlaps(loss.at(), loss.at()))
                 .mapToLong(Loss::at)

@@ -111,6 +111,10 @@ public final class Circumstances {
         return with(copy -> copy.moved = those);
     }
 
+    Predicate<Operation> moved() {
+        return moved;
+    }
+
     /** Whether the key's owner may have died or been replaced during an operation. */
     public Circumstances memberLost(Predicate<Operation> those) {
         return with(copy -> copy.memberLost = those);

@@ -55,7 +55,10 @@ final class Obligations {
                 .sorted(Comparator.comparingLong(Operation::invoked).thenComparing(Operation::id))
                 .forEach(this::add);
         CacheWrites cacheWrites = writes(operation -> !direct.isDirect(operation));
-        return obligations.stream().map(each -> ordered(each, cacheWrites)).toList();
+        BurstOrder bursts = new BurstOrder(history, circumstances);
+        return obligations.stream()
+                .map(each -> bursts.ordered(ordered(each, cacheWrites)))
+                .toList();
     }
 
     private void add(Operation operation) {

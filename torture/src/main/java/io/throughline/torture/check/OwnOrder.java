@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Follows one client's operations on a key, in the order of their invocation. Each comes after the one before it, except that the calls of
- * one burst have no order among themselves. For one thread.
+ * Follows one client's operations on a key, in the order of their invocation. Each comes after the one before it. {@link BurstOrder} orders
+ * the calls of one burst among themselves. For one thread.
  */
 final class OwnOrder {
 

@@ -3,6 +3,7 @@ package io.throughline.torture.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.torture.history.Action;
+import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Operation;
 import java.util.HashMap;
@@ -92,6 +93,28 @@ final class AgainstBruteForceTest {
             withEndedValues += steps.stream().anyMatch(step -> step.effect() instanceof Effect.ReadsOneOf) ? 1 : 0;
         }
         assertThat(withEndedValues).isGreaterThan(SEEDS / 20);
+    }
+
+    @Test
+    void steps_of_bursts_are_ordered_as_by_trying_every_order() {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            List<Operation> history = RandomHistory.of(seed, List.of(ClientKind.RESILIENT)).stream()
+                    .map(each -> new Operation(
+                            each.id(),
+                            each.client(),
+                            each.kind(),
+                            Call.PIPELINED,
+                            each.key(),
+                            each.action(),
+                            each.client() == 0 ? each.invoked() : 0,
+                            each.completed(),
+                            each.outcome()))
+                    .toList();
+            List<Step> steps = steps(Obligations.of(history, circumstances(seed)));
+            assertThat(new Search(steps, 100_000).run().verdict())
+                    .as("seed %d: %s", seed, steps)
+                    .isEqualTo(BruteForce.orders(steps) ? Verdict.GOOD : Verdict.VIOLATED);
+        }
     }
 
     /** Stretches the operation, and gives a put a time to live of about one operation. */

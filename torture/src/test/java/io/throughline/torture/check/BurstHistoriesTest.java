@@ -3,20 +3,30 @@ package io.throughline.torture.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class BurstHistoriesTest {
 
     /** This lets every later read be one time to live behind, so that only its client's own order binds it. */
     private static final String OTHER_DIRECT_WRITE = "r1 put a 0..1 direct\n";
 
-    @Test
-    void a_get_may_miss_the_writes_of_its_own_burst() {
-        assertThat(WrittenHistory.of(OTHER_DIRECT_WRITE + """
-                        r2 put b 10..20 burst direct
-                        r2 get a 10..21 burst
-                        r2 get b 30..31
-                        """).checked().findings())
-                .isEmpty();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            r2 put b 10..20 burst; r2 remove 10..20 burst; r2 get - 30..31              | GOOD
+            r2 put b 10..20 burst; r2 remove 10..20 burst; r2 get b 30..31              | VIOLATED
+            r2 remove 10..20 burst; r2 put b 10..20 burst; r2 get - 30..31              | VIOLATED
+            r2 remove 10..20 burst moved; r2 put b 10..20 burst moved; r2 get - 30..31  | VIOLATED
+            r2 put b 10..20 burst direct; r2 put c 10..20 burst direct; r2 get b 30..31 | VIOLATED
+            r2 put b 10..20 burst moved; r2 put c 10..20 burst moved; r2 get b 30..31   | GOOD
+            r2 put b 10..20 burst unknown; r2 put c 10..20 burst; r2 get b 30..31       | GOOD
+            r2 put b 10..20 burst; r2 replace a c yes 10..20 burst                      | VIOLATED
+            r2 put b 10..20 burst direct; r2 get a 10..21 burst                         | VIOLATED
+            r2 get b 10..20 burst; r2 put b 10..21 burst                                | GOOD
+            """)
+    void a_call_follows_the_earlier_writes_of_its_burst(String lines, Verdict expected) {
+        assertThat(WrittenHistory.of(OTHER_DIRECT_WRITE + lines).checked().verdict())
+                .isEqualTo(expected);
     }
 
     @Test
