@@ -9,6 +9,9 @@ GRANT SELECT, INSERT, UPDATE ON "${schema}".compact_schema TO "${member_role}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".intercepted_map TO "${member_role}";
 -- Members record which backups they do not wait for, and which keep their copies after a promotion.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".backup_claim TO "${member_role}";
+-- Members write receipts for attempts, and resilient clients ask for them.
+GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".receipt, "${schema}".receipt_writer TO "${member_role}";
+GRANT EXECUTE ON FUNCTION "${schema}".taken_attempts TO "${member_role}";
 
 -- Members and resilient clients write to users' own tables with these.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".row_guard TO "${member_role}";

@@ -4,6 +4,9 @@ import contextlib
 import socket
 import threading
 
+# The message that ends a round trip in PostgreSQL's protocol.
+_SYNC = b"S\0\0\0\4"
+
 
 class TcpProxy:
     """Listens on loopback."""
@@ -18,6 +21,8 @@ class TcpProxy:
         self._sockets: set[socket.socket] = set()
         self._lost = threading.Event()
         self._losing: bytes | None = None
+        self._holding: bytes | None = None
+        self._held: tuple[socket.socket, bytes] | None = None
         self._silences = 0
         self._closed = False
         threading.Thread(target=self._accept, daemon=True).start()
@@ -47,6 +52,17 @@ class TcpProxy:
         self._lost.clear()
         self._losing = words
         return self._lost
+
+    def hold_from(self, words: bytes) -> None:
+        """Keeps the rest of the next transaction with these words. Its client is cut off, while the server's end stays open."""
+        self._holding = words
+
+    def deliver(self) -> None:
+        """Returns when the server has run what was kept."""
+        server, data = self._held
+        server.sendall(data)
+        server.shutdown(socket.SHUT_WR)
+        self._held_answers.join(60)
 
     def fall_silent(self) -> None:
         """To whoever is connected, as a machine that has lost its power. Who connects anew is answered."""
@@ -87,7 +103,7 @@ class TcpProxy:
                 continue
             pair = _Pair(self, client, server)
             threading.Thread(target=pair.requests, daemon=True).start()
-            threading.Thread(target=pair.answers, daemon=True).start()
+            pair.answering.start()
 
 
 class _Pair:
@@ -97,14 +113,26 @@ class _Pair:
         self._server = server
         self._silences = proxy._silences
         self._loses = False
+        self.answering = threading.Thread(target=self.answers, daemon=True)
 
     def requests(self) -> None:
         with contextlib.suppress(OSError):
             while data := self._client.recv(1 << 16):
+                if self._proxy._holding and self._proxy._holding in data:
+                    self._hold(data)
+                    return
                 losing = self._proxy._losing
                 self._loses = self._loses or (losing is not None and losing in data)
                 self._server.sendall(data)
         self._end()
+
+    def _hold(self, data: bytes) -> None:
+        while not data.endswith(_SYNC) and (more := self._client.recv(1 << 16)):
+            data += more
+        self._proxy._held, self._proxy._held_answers = (self._server, data), self.answering
+        self._proxy._sockets.discard(self._server)
+        self._proxy.fall_silent()
+        self._proxy._lose()
 
     def answers(self) -> None:
         with contextlib.suppress(OSError):

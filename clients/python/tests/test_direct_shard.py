@@ -12,7 +12,7 @@ import psycopg
 import pytest
 import throughline
 from psycopg import sql
-from throughline.attempt import Attempt, SentAttempt
+from throughline.attempt import Attempt, AttemptEnvelope, SentAttempt
 from throughline.copies import DirectWrite
 from throughline.failures import FailureKind
 from throughline.operation import Operation, Verb
@@ -188,10 +188,10 @@ def test_a_row_remembers_its_last_four_operations_and_when_it_took_them(row: Row
 
 
 def test_an_operation_that_the_row_may_have_forgotten_is_not_written_again(row: Row, shards: Shards):
-    """It landed, and four others have pushed it out of the row's memory before its fallback came."""
+    """It landed, and four others have pushed it out of the row's memory before its fallback came. It is too old for a receipt."""
     row.put("mine")
     mine = row.write(Kind.PUT, "mine")
-    attempt = SentAttempt(Attempt(row.shard.now() + 250, mine.id), row.shard.now() - 200)
+    attempt = SentAttempt(Attempt(row.shard.now() + 250, mine.id), row.shard.now() - 70_000)
     values = ["mine", *(f"built {number}" for number in range(4))]
     for before, after in itertools.pairwise(values):
         assert row.send(row.write(Kind.REPLACE, after, before)).applied
@@ -204,6 +204,20 @@ def test_an_operation_that_the_row_may_have_forgotten_is_not_written_again(row: 
         row.put(f"put {number}")
     assert row.send(mine, attempt).applied, "overwritten: it counts as written before the next put"
     assert shards.value("kv", row.key) == "put 3"
+
+
+def test_a_fallback_on_a_busy_key_is_written_if_and_only_if_its_attempt_was_not(row, resilient, shards):
+    row = replace(row, ids=itertools.count(time.time_ns() * 2, 2))
+    taken, stuck = row.write(Kind.PUT, "taken"), row.write(Kind.PUT, "stuck")
+    of_taken, of_stuck = row.shard.attempt(taken.id, 50), row.shard.attempt(stuck.id, 50)
+    resilient._operations("kv")._cache.set(row.key, AttemptEnvelope(of_taken.attempt, "taken"), 0).result()
+    for _ in range(5):
+        row.put("later")
+
+    assert row.send(taken, of_taken).applied
+    assert shards.value("kv", row.key) == "later"
+    assert row.send(stuck, of_stuck).applied
+    assert shards.value("kv", row.key) == "stuck"
 
 
 def test_a_row_that_breaks_a_deferred_constraint_is_refused(row: Row, grid: GridUnderTest):
@@ -266,7 +280,7 @@ def test_a_condition_that_the_row_may_have_forgotten_is_unknown(row: Row, shards
     for number in range(4):
         row.put(f"put {number}")
     replace = row.write(Kind.REPLACE, "mine", "put 3")
-    attempt = SentAttempt(Attempt(row.shard.now() + 250, replace.id), row.shard.now() - 200)
+    attempt = SentAttempt(Attempt(row.shard.now() + 250, replace.id), row.shard.now() - 70_000)  # It is too old for a receipt.
     with pytest.raises(throughline.UnknownOutcomeError, match="than it remembers"):
         row.send(replace, attempt)
     assert shards.value("kv", row.key) == "put 3"

@@ -2,10 +2,12 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Iterator
+from unittest.mock import patch
 
 import pytest
 import throughline
 from throughline import Decision, ServedBy
+from throughline.failures import Patience
 
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
@@ -99,6 +101,23 @@ def test_a_write_that_is_never_answered_is_unknown_and_one_never_sent_is_refused
     assert shards.value("kv", key) == "may be there"
     proxy.heal()
     assert map.get(key).value == "may be there"
+
+
+@pytest.mark.parametrize("name", ["remove", "replace"])
+def test_a_write_that_has_failed_as_unknown_does_not_overwrite_a_later_put(open_resilient, grid, resilient, proxy, key, shards, name):
+    hosts = {shard: {"hosts": [address]} for shard, address in grid.primary_addresses.items()}
+    hosts["shard-1"]["hosts"] = [proxy.address]
+    far = open_resilient(shards=hosts, connections={"socket-timeout": "3s"})
+    far.map("kv").put_if_absent(key, "old")
+    proxy.hold_from(key.encode())
+    # The client would give up before the cutoff, as it does if its last try is the one that gets lost.
+    with patch.object(Patience, "is_over", lambda _: proxy._held is not None), pytest.raises(throughline.UnknownOutcomeError):
+        CALLS[name][0](far.map("kv"), key)
+
+    resilient.map("kv").put(key, "old")
+    proxy.deliver()
+
+    assert shards.value("kv", key) == "old"
 
 
 def test_of_all_connections_to_a_lost_primary_one_alone_is_waited_for(

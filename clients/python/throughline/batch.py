@@ -12,15 +12,15 @@ from enum import Enum, auto
 
 import psycopg
 
-from throughline.clock import ClockSpread
 from throughline.connection import ShardConnection
-from throughline.copies import forgotten_from
+from throughline.copies import Verdict, forgotten_from
+from throughline.cutoff import was_missed
 from throughline.errors import ThroughlineError
 from throughline.failures import FailureKind, is_of_read_only_server, is_wait_for_switch
 from throughline.own_rights import Denial
 from throughline.pending_write import BatchRow, PendingWrite, next_batch
 from throughline.settings import MapSettings
-from throughline.shard import DirectShard
+from throughline.shard import DirectShard, SentCopy
 from throughline.statements import LOCK_LIMIT_MILLIS, Reply
 from throughline.value_watchers import ValueWatchers
 from throughline.write_statements import DirectCopy
@@ -115,15 +115,15 @@ class Batch:
     def _send(self, connection: ShardConnection, rows: list[BatchRow]) -> None:
         shard = self._shard
         now = shard.now()
-        sent: list[DirectCopy] = []
-        spreads: list[ClockSpread] = []
+        sent: list[SentCopy] = []
         for row in rows:
             copies = row.sent.copies.on(shard.clock)
             row.skipped = [write for write in row.skipped if copies.outlast(write.copies, now + shard.max_skew)]
             deadline = copies.next_deadline(now)
-            spreads.append(shard.spread(self._map, copies))
+            spread = shard.spread(self._map, copies)
             seal = any(write.copies.may_arrive for write in row.writes)
-            sent.append(DirectCopy(row.sent.write, deadline, seal, forgotten_from(copies.first_sent - spreads[-1].behind)))
+            copy = DirectCopy(row.sent.write, deadline, seal, forgotten_from(copies.first_sent - spread.behind))
+            sent.append(SentCopy(copy, copies, row.sent.sending, spread))
         time_limit = shard.time_limit_of_batch(len(rows), sum(row.sent.size for row in rows))
         lock_limit = _LOCK_LIMIT_OF_PARTS_MILLIS if rows[0].sent.patience.set_aside else LOCK_LIMIT_MILLIS
         self.rows = len(rows)
@@ -136,13 +136,13 @@ class Batch:
         finally:
             self.round_trip = time.monotonic() - asked
         shard.clock.correct(replies[-1].now, asked, asked + self.round_trip)
-        for row, each, spread, reply in zip(rows, sent, spreads, replies):
-            self._judge(row, each.deadline, spread, reply)
+        for row, each, reply, found in zip(rows, sent, replies, shard.verdicts(connection, sent, replies)):
+            self._judge(row, each, reply, found)
 
-    def _judge(self, row: BatchRow, deadline: int, spread: ClockSpread, reply: Reply) -> None:
-        sent = row.sent
+    def _judge(self, row: BatchRow, copy: SentCopy, reply: Reply, found: Verdict) -> None:
+        sent, deadline = row.sent, copy.copy.deadline
         try:
-            if self._shard.settled(sent.write, reply, deadline, sent.copies, spread, sent.patience):
+            if self._shard.settled(copy, reply, found, sent.patience):
                 # An interceptor must see every value. It may have seen the one that was sent, if a member has stored that.
                 covers_skipped = reply.not_before >= deadline - 1 and not reply.left_to_members
                 self.fates.update(dict.fromkeys(row.writes if covers_skipped else [sent], Fate.WRITTEN))
@@ -156,6 +156,8 @@ class Batch:
         if kind is FailureKind.MAYBE_STORED:
             for row in rows:
                 row.sent.copies.lost()
+            self._set_back(writes, failure, _MOST_LOST_ANSWERS)
+        elif was_missed(failure):
             self._set_back(writes, failure, _MOST_LOST_ANSWERS)
         elif self._shard.refresh_if_not_served(self._map, failure):
             self._set_back(writes, failure, _MOST_MOVES)

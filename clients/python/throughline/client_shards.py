@@ -123,5 +123,6 @@ class ClientShards:
     def close(self) -> None:
         self.close_lanes()
         for shard, watch in self._watches.items():
+            shard.held_failures.await_all(self._settings.direct_timeout)
             shard.close()
             watch.await_end(self._settings.socket_timeout)

@@ -6,7 +6,7 @@ from itertools import count
 from typing import Optional, Tuple
 
 from throughline.attempt import SentAttempt
-from throughline.clock import NO_SPREAD, ClockSpread, ShardClock
+from throughline.clock import MARGIN_MILLIS, NO_SPREAD, ClockSpread, ShardClock
 from throughline.commit_guard import Obstacle
 from throughline.operation import Operation
 from throughline.row_documents import RowFields
@@ -16,9 +16,6 @@ from throughline.statements import Kind, Reply
 
 # Later than any clock will say, and the largest bigint.
 NEVER = (1 << 63) - 1
-
-# How far this client may be off with when a copy was sent, on the shard's clock.
-MARGIN_MILLIS = 50
 
 # Of the numbers that a row remembers its operations by: an id and a time each.
 _MOST_NUMBERS = 8
@@ -58,6 +55,7 @@ class Copies:
         self._began_anew = False
         self.may_arrive = attempt is not None
         self.any_lost = False
+        self._none_taken = False
         self._clock: Optional[ShardClock] = None
 
     def on(self, clock: ShardClock) -> "Copies":
@@ -70,7 +68,7 @@ class Copies:
     @property
     def first_sent(self) -> int:
         """When the first was sent of those that may have been taken; NEVER where there is none."""
-        return self._first_sent if self.may_arrive else NEVER
+        return self._first_sent if self.may_arrive and not self._none_taken else NEVER
 
     def outlast(self, other: "Copies", limit: int) -> bool:
         """Makes the next deadline later than those of another operation, unless it would exceed the limit. Returns whether it has."""
@@ -93,6 +91,11 @@ class Copies:
         """The answer to the last copy is lost: it may still take effect, or have done so."""
         self.any_lost = True
         self.may_arrive = True
+        self._none_taken = False
+
+    def none_was_taken(self) -> None:
+        """The row is sealed, and the attempt has no receipt. So the row has no copy that it could have forgotten."""
+        self._none_taken, self._first_sent = True, NEVER
 
     def begin_anew(self) -> bool:
         """After a deadline too far ahead: whether that was a wrong clock's, which has been corrected by now. Once."""
@@ -114,12 +117,18 @@ class Verdict(Enum):
     """The deadline is too far ahead of the shard's clock."""
     FORGOTTEN = auto()
     """An earlier copy may have been taken, and forgotten since."""
+    NEVER_TAKEN = auto()
+    """The row could not rule that out, but the receipts have: try again."""
     NOT_REPLICATED = auto()
     """The write would not have been durable, so nothing was written."""
     LEFT_TO_MEMBERS = auto()
     """The map has interceptors. No copy has been taken, and the seal keeps the earlier ones out."""
     ALTERED = auto()
     """A trigger or a rule has skipped or changed it."""
+
+    def rests_on_forgetting(self, reply: Reply) -> bool:
+        """Tells whether this verdict was given without knowing if the row has taken an earlier copy."""
+        return self is Verdict.FORGOTTEN or (self is Verdict.WRITTEN and not reply.taken)
 
 
 def verdict(

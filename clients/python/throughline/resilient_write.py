@@ -18,7 +18,6 @@ from throughline.outcomes import ServedBy
 from throughline.overlay import Overlay
 from throughline.pending_write import PendingWrite
 from throughline.running import Running
-from throughline.sending import Sending
 from throughline.failures import Patience, RunAgain
 from throughline.shard import Stopwatch
 from throughline.stored_values import StoredValues
@@ -50,7 +49,7 @@ class ShardWrite(_ShardFirst[ServedBy]):
 
     def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> "Future[ServedBy]":
         self.turn = turn
-        pending = PendingWrite(write, Copies(None), Sending(), self.route.shard.patience(self.route.operation), self)
+        pending = PendingWrite(write, Copies(None), self.sending, self.route.shard.patience(self.route.operation), self)
         self.let_in(False, lambda: queues.add(pending))
         return self.result
 
@@ -91,7 +90,7 @@ class ResilientDecision(_ShardFirst[R]):
         key = self.route.operation.key
         stopwatch = Stopwatch()
         try:
-            outcome = self.route.shard.write(self._write, None, Sending(), patience)
+            outcome = self.route.shard.write(self._write, None, self.sending, patience)
         except RunAgain:
             raise
         except Exception:
@@ -148,7 +147,6 @@ class ResilientPut(Running[ServedBy]):
         self._invalidations = invalidations
         self._timeouts = timeouts
         self._breaker = route.breaker(Work.WRITE)
-        self._sending = Sending()
         self._attempt: Optional[SentAttempt] = None
         self._attempt_refused = False
         self._queues = queues
@@ -212,20 +210,22 @@ class ResilientPut(Running[ServedBy]):
         self._fall_back(self._attempt, member_was_slow=True)
 
     def answered_late(self, _: Any) -> None:
-        if self._sending.call_off():
+        if self.sending.call_off():
             self.succeed(ServedBy.CACHE)
 
     def failed_late(self, error: Exception) -> None:
         answer = MemberAnswer.of(error)
         self._attempt_refused = self._refused(answer)
-        if answer.is_denial and self._sending.call_off():
+        if answer.is_denial and self.sending.call_off():
             self.fail(answer.refusal())
 
     def _fall_back(self, attempt: Optional[SentAttempt], member_was_slow: bool = False) -> None:
         """Takes what the cache was asked, where that may arrive at the row at any time."""
         self._member_was_slow = member_was_slow
         shard, attempted = self.route.shard, attempt is not None
-        pending = PendingWrite(self._write, Copies(attempt).on(shard.clock), self._sending, shard.patience(self.route.operation), self)
+        if attempt:
+            self.sending.may_arrive_until(shard.last_arrival_of(attempt))
+        pending = PendingWrite(self._write, Copies(attempt).on(shard.clock), self.sending, shard.patience(self.route.operation), self)
         self.guarded(lambda: self.let_in(attempted, lambda: self._queues.add(pending, attempted)))
 
     def written(self, round_trip: float, told: "Future[None]") -> None:
@@ -239,7 +239,7 @@ class ResilientPut(Running[ServedBy]):
 
     def not_written(self, error: BaseException) -> None:
         # Where the shard was never reached and the member has refused as well, nothing is in doubt.
-        if self._attempt_refused and self._sending.call_off():
+        if self._attempt_refused and self.sending.call_off():
             self.fail(
                 self.route.operation.refused(
                     "SHARD_UNAVAILABLE",

@@ -1,13 +1,15 @@
 """One operation on its way to a result."""
 
+import time
 from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
 from typing import Callable, Generic, TypeVar
 
-from throughline.errors import ThroughlineError
+from throughline.errors import RefusedError, ThroughlineError
 from throughline.fallbacks import Route
 from throughline.lane import LaneClosed, LaneFull
 from throughline.failures import Patience, RunAgain
+from throughline.sending import Sending
 
 R = TypeVar("R")
 
@@ -17,6 +19,7 @@ class Running(Generic[R]):
 
     def __init__(self, route: Route):
         self.route = route
+        self.sending = Sending()
         self.result: "Future[R]" = Future()
         # So that nobody can cancel it: what was sent goes on.
         self.result.set_running_or_notify_cancel()
@@ -56,5 +59,9 @@ class Running(Generic[R]):
             self.result.set_result(result)
 
     def fail(self, error: BaseException) -> None:
+        # The caller may write the key again as soon as it hears of the failure, so no copy may arrive after that.
+        if self.sending.last_arrival > time.monotonic() and not isinstance(error, RefusedError):
+            self.route.shard.held_failures.report_at(self.sending.last_arrival, lambda: self.fail(error))
+            return
         with suppress(InvalidStateError):
             self.result.set_exception(error)

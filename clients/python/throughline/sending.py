@@ -10,6 +10,15 @@ class Sending:
         self._lock = threading.Lock()
         self._begun = False
         self._called_off = False
+        # The time.monotonic until which the shard would accept an unanswered copy.
+        self.last_arrival = 0.0
+
+    def may_arrive_until(self, moment: float) -> None:
+        self.last_arrival = max(self.last_arrival, moment)
+
+    def was_sealed(self) -> None:
+        """Notes that the row now rejects all copies that were sent."""
+        self.last_arrival = 0.0
 
     @property
     def is_called_off(self) -> bool:

@@ -5,7 +5,7 @@ import time
 from contextlib import ExitStack, contextmanager
 from copy import copy
 from dataclasses import dataclass, replace
-from typing import Any, Dict, Iterator, List, Optional, Protocol, Sequence, Tuple
+from typing import Any, Dict, Iterator, List, NamedTuple, Optional, Protocol, Sequence, Set, Tuple
 
 import psycopg
 from psycopg_pool import ConnectionPool, PoolClosed, PoolTimeout
@@ -16,6 +16,7 @@ from throughline.clock import NO_SPREAD, ClockSpread, ShardClock
 from throughline.commit_guard import CommitGuard, Obstacle
 from throughline.connection import ShardConnection
 from throughline.copies import Copies, DirectWrite, Verdict, forgotten_from, verdict
+from throughline.cutoff import HeldFailures, cutoff_of, was_missed
 from throughline.expected_row import respelled
 from throughline.failures import FailureKind, Patience, RowLocked, is_not_served, is_wait_for_switch
 from throughline.interceptor_marks import InterceptorMarks
@@ -57,11 +58,23 @@ class DirectOutcome:
     column: Optional[Column] = None
 
 
+class SentCopy(NamedTuple):
+    """A copy that is on its way, with what is needed to judge its reply."""
+
+    copy: DirectCopy
+    copies: Copies
+    sending: Sending
+    spread: ClockSpread
+
+
 class OtherShards(Protocol):
     """What a shard needs of the client's other shards to follow a row that has moved. ClientShards provides it."""
 
     enabled: threading.Event
     lanes: Dict[str, Lanes]
+
+    @property
+    def by_name(self) -> Dict[str, "DirectShard"]: ...
 
     def of(self, map: MapSettings, partition: int) -> "DirectShard": ...
 
@@ -82,6 +95,7 @@ class DirectShard:
         self.is_retired = False
         self.batch_limit = settings.write_batch_limit
         self.commits = Commits()
+        self.held_failures = HeldFailures()
         self._grid = grid
         self._settings = settings
         self.max_skew = round(settings.max_clock_skew * 1000)
@@ -180,6 +194,10 @@ class DirectShard:
         now = self.now()
         return SentAttempt(Attempt(now + round(seconds * 1000), id), now)
 
+    def last_arrival_of(self, attempt: SentAttempt) -> float:
+        """Only a wrong clock gives an attempt a deadline beyond the timeout."""
+        return self.clock.moment_after(min(attempt.attempt.deadline, self.now() + round(self._settings.direct_timeout * 1000)))
+
     def patience(self, operation: Operation) -> Patience:
         return Patience(operation, self._settings.direct_timeout)
 
@@ -189,7 +207,7 @@ class DirectShard:
         """Writes, or finds that the row has taken this operation already.
 
         Takes what was sent through the cache before, and may still arrive; None where nothing was. Raises RefusedError
-        if nothing was written and nothing will be, UnknownOutcomeError if it may be written, now or later. Raises RowMoved if
+        if nothing was written and nothing will be, UnknownOutcomeError if it may have been written. Raises RowMoved if
         the row has changed its shard: the same call, made again, then goes on there.
         """
         copies, patience.handed_over = patience.handed_over or Copies(attempt).on(self.clock), None
@@ -218,7 +236,7 @@ class DirectShard:
                 if self._takes_writes(connection, write, copies, patience):
                     if not sending.begin():
                         return DirectOutcome(False)
-                    outcome = self._send(connection, write, copies, patience)
+                    outcome = self._send(connection, write, copies, sending, patience)
             if outcome is not None:
                 return outcome
             backoff.pause()
@@ -408,14 +426,14 @@ class DirectShard:
         return None
 
     def _send(
-        self, connection: ShardConnection, write: DirectWrite, copies: Copies, patience: Patience
+        self, connection: ShardConnection, write: DirectWrite, copies: Copies, sending: Sending, patience: Patience
     ) -> Optional[DirectOutcome]:
         """None where it has to be sent again."""
         seal = copies.may_arrive
         asked = time.monotonic()
         deadline = copies.on(self.clock).next_deadline(self.now())
         spread = self.spread(write.map, copies)
-        sent = DirectCopy(write, deadline, seal, forgotten_from(copies.first_sent - spread.behind))
+        sent = SentCopy(DirectCopy(write, deadline, seal, forgotten_from(copies.first_sent - spread.behind)), copies, sending, spread)
         try:
             (reply,) = self.write_copies(
                 connection, [sent], self._time_limit_millis, statements.LOCK_LIMIT_MILLIS, only_seal=patience.refusal is not None
@@ -424,6 +442,8 @@ class DirectShard:
             patience.note(failure)
             kind = FailureKind.of_write(failure, connection.info.transaction_status)
             self.after(connection, failure, kind)
+            if was_missed(failure):
+                return None
             if kind is FailureKind.ROW:
                 if self.rights and (denial := self.rights.of_statement(write.map, write.operation.verb, failure)):
                     raise patience.denied(denial, seal) from failure
@@ -448,9 +468,10 @@ class DirectShard:
                 raise patience.refused_by_database(failure, seal) from failure
             return None
         self._primary.clock.correct(reply.now, asked, time.monotonic())
-        outcome = self.settled(write, reply, deadline, copies, spread, patience)
+        (found,) = self.verdicts(connection, [sent], [reply])
+        outcome = self.settled(sent, reply, found, patience)
         if outcome and not outcome.applied and (again := respelled(write, reply.column)):
-            return self._send(connection, again, copies, patience)
+            return self._send(connection, again, copies, sending, patience)
         return outcome
 
     def spread(self, map: MapSettings, copies: Copies) -> ClockSpread:
@@ -477,7 +498,8 @@ class DirectShard:
             patience.note(psycopg.errors.LockNotAvailable(holders.story))
 
     def after(self, connection: ShardConnection, failure: psycopg.Error, kind: FailureKind) -> None:
-        if kind is FailureKind.MAYBE_STORED:
+        # A cutoff is also missed if the shard's clock has jumped. The next connection reads that clock again.
+        if kind is FailureKind.MAYBE_STORED or was_missed(failure):
             self._renew(connection)
         else:
             connection.leave_if_read_only(failure)
@@ -502,19 +524,28 @@ class DirectShard:
             self._grid.refresh()
 
     def write_copies(
-        self, connection: ShardConnection, copies: Sequence[DirectCopy], time_limit: int, lock_limit: int, only_seal: bool = False
+        self, connection: ShardConnection, sent: Sequence[SentCopy], time_limit: int, lock_limit: int, only_seal: bool = False
     ) -> List[Reply]:
         """Sends one transaction, and returns a reply for each copy. The limits are in milliseconds. Raises psycopg.Error.
 
         If it only seals, the replies are those of a map that is left to the members.
         """
+        copies = [each.copy for each in sent]
         first = copies[0].write
         connection.warned = False
         # A remove has no value that an interceptor could change.
         condition = "true" if only_seal else "false" if first.value is None else self._marks.condition(connection)
         begin = write_statements.begin(copies, self._guard, condition, connection.checked and not first.map.shape, time_limit, lock_limit)
         writes = write_statements.rows(copies, self.max_skew)
-        results = connection.in_one_round_trip([*begin, *writes, *write_statements.commit(first.map, self._guard)])
+        cutoff = cutoff_of(self.now(), self._settings.socket_timeout, sum(len(copy.write.value or "") for copy in copies))
+        last_arrival = self.clock.moment_after(cutoff)
+        try:
+            results = connection.in_one_round_trip([*begin, *writes, *write_statements.commit(first.map, self._guard, cutoff)])
+        except psycopg.Error as failure:
+            if FailureKind.of_write(failure, connection.info.transaction_status) is FailureKind.MAYBE_STORED:
+                for each in sent:
+                    each.sending.may_arrive_until(last_arrival)
+            raise
         obstacle, intercepted, marked, _ = _row(results[len(begin) - 2])
         rows = results[len(begin) + len(writes) - 1].fetchall()
         in_force, only_standbys = _row(results[-1])
@@ -535,10 +566,48 @@ class DirectShard:
         """Returns milliseconds, as members allow them (TimeLimits.java). A batch that needs longer is split, so it holds up no others."""
         return min(self._time_limit_millis, round(max(250, self._settings.socket_timeout * 50) + rows / 4 + size / 10_000))
 
-    def settled(
-        self, write: DirectWrite, reply: Reply, deadline: int, copies: Copies, spread: ClockSpread, patience: Patience
-    ) -> Optional[DirectOutcome]:
-        found = verdict(write, reply, deadline, copies.first_sent, self.max_skew, self._guard.enforced, spread)
+    def verdicts(self, connection: ShardConnection, sent: Sequence[SentCopy], replies: Sequence[Reply]) -> List[Verdict]:
+        """If a row may have forgotten an attempt, the receipts decide. They know nothing of a direct copy whose answer was lost."""
+        found: Dict[int, Verdict] = {}
+        doubtful: List[SentCopy] = []
+        for each, reply in zip(sent, replies):
+            write, deadline = each.copy.write, each.copy.deadline
+            found[write.id] = verdict(write, reply, deadline, each.copies.first_sent, self.max_skew, self._guard.enforced, each.spread)
+            if reply.not_before >= deadline - 1 and (reply.durable or not self._guard.enforced):
+                each.sending.was_sealed()
+                if found[write.id].rests_on_forgetting(reply) and not each.copies.any_lost:
+                    doubtful.append(each)
+        if doubtful and (taken := self._taken(connection, doubtful)) is not None:
+            for id in (each.copy.write.id for each in doubtful):
+                found[id] = Verdict.WRITTEN if id in taken else Verdict.NEVER_TAKEN
+        return [found[each.copy.write.id] for each in sent]
+
+    def _taken(self, connection: ShardConnection, doubtful: Sequence[SentCopy]) -> Optional[Set[int]]:
+        """Returns the ids of the attempts that were accepted, or None if a shard cannot tell."""
+        ids = [each.copy.write.id for each in doubtful]
+        sent_at = forgotten_from(min(each.copies.first_sent for each in doubtful))
+        answers = [self._receipts(connection, ids, sent_at)]
+        # Receipts stay behind when a row moves.
+        for name in {each.copy.write.operation.shard for each in doubtful} - {self.name}:
+            former = self._grid.by_name.get(name) if self._grid else None
+            if not former or not (to_former := former._connection(seconds=self._settings.connect_timeout)):
+                return None
+            try:
+                answers.append(former._receipts(to_former, ids, sent_at + former.clock.ahead_of(self.clock)))
+            finally:
+                former._pool.putconn(to_former)
+        return None if None in answers else {id for answer in answers for id in answer or ()}
+
+    def _receipts(self, connection: ShardConnection, ids: List[int], sent_at: int) -> Optional[List[int]]:
+        try:
+            row = connection.execute(statements.TAKEN_ATTEMPTS, {"ids": ids, "sent_at": sent_at}).fetchone()
+        except psycopg.Error as failure:
+            self.after(connection, failure, FailureKind.of(failure))
+            return None
+        return row[0] if row else None
+
+    def settled(self, sent: SentCopy, reply: Reply, found: Verdict, patience: Patience) -> Optional[DirectOutcome]:
+        copies, deadline = sent.copies, sent.copy.deadline
         if found is Verdict.WRITTEN:
             if self._guard.enforced and not reply.durable:
                 raise patience.on_one_machine()
@@ -559,6 +628,8 @@ class DirectShard:
             raise patience.altered()
         if found is Verdict.OVERTAKEN:
             copies.after(reply.not_before)
+        if found is Verdict.NEVER_TAKEN:
+            copies.none_was_taken()
         return None
 
 

@@ -1,7 +1,7 @@
 """The SQL of a client. The texts for a user's own table are in table_statements.py.
 
 A write takes one round trip (write_statements.py): BEGIN, the commit guard, the guarded writes, a seal for each row that an earlier copy
-may still reach, what the rows say now, COMMIT, and a look at the replication that the commit was released by. The row is the
+may still reach, what the rows say now, the cutoff, COMMIT, and a look at the replication that the commit was released by. The row is the
 guard: a later deadline refuses every copy with an earlier one. The Java client sends the same statements on a map's rows, and
 clients/vectors/statements.json holds both clients to them.
 
@@ -54,6 +54,9 @@ FROM pg_attribute JOIN pg_class ON pg_class.oid = attrelid JOIN pg_namespace ON 
 WHERE nspname = ANY (%(schemas)s) AND relname = 'entries' AND attname IN ('map', 'key', 'value', 'expires_at', 'max_idle_ms')"""
 
 COMPACT_SCHEMA = "SELECT type_name, field_names, field_kinds FROM throughline.compact_schema WHERE id = %(id)s"
+
+# It returns those of the attempts that a row has accepted, or null if the shard cannot tell (Receipts.java).
+TAKEN_ATTEMPTS = "SELECT throughline.taken_attempts(%(ids)s::bigint[], %(sent_at)s::bigint)"
 
 
 class Kind(Enum):

@@ -21,7 +21,6 @@ from throughline.invalidations import Invalidations
 from throughline.member_answer import Kind, MemberAnswer
 from throughline.outcomes import Decision, Reading, ServedBy
 from throughline.running import Running
-from throughline.sending import Sending
 from throughline.timeouts import Timeouts
 
 R = TypeVar("R")
@@ -155,11 +154,12 @@ class _MemberWrite(_MemberCall[R]):
         self._attempt = self.route.shard.attempt(self._write.id, self._timeouts.seconds)
 
     def _settle(self, refusal: RefusedError) -> None:
+        self.sending.may_arrive_until(self.route.shard.last_arrival_of(self._attempt))
         self.on_lane(True, lambda patience: self._at_the_shard(patience, refusal))
 
     def _at_the_shard(self, patience: Patience, refusal: RefusedError) -> None:
         try:
-            applied = self.route.shard.write(self._write, self._attempt, Sending(), patience).applied
+            applied = self.route.shard.write(self._write, self._attempt, self.sending, patience).applied
         except RefusedError:
             applied = False
         finally:

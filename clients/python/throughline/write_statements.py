@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from psycopg import sql
 
-from throughline import statements
+from throughline import cutoff, statements
 from throughline.commit_guard import CommitGuard
 from throughline.copies import DirectWrite
 from throughline.serialized import LongKey
@@ -53,9 +53,9 @@ def hold(copies: Sequence[DirectCopy]) -> list[Query]:
     return [(statements.HOLD, parameters), *([(statements.REQUIRE, parameters)] if len(copies) > 1 else [])]
 
 
-def commit(map: MapSettings, guard: CommitGuard) -> list[Query]:
+def commit(map: MapSettings, guard: CommitGuard, cutoff_millis: int) -> list[Query]:
     """The last statement returns what the guard has found afterwards."""
-    return [(_composed(map, text), {}) for text in (*statements.COMMIT, guard.after())]
+    return [(_composed(map, text), {"cutoff": cutoff_millis}) for text in (cutoff.CHECK, *statements.COMMIT, guard.after())]
 
 
 def rows(copies: Sequence[DirectCopy], max_skew: int) -> list[Query]:

@@ -42,7 +42,8 @@ public final class GroupGrants {
               AND has_table_privilege(to_regrole(users), oid, 'SELECT') IS NOT TRUE
             UNION ALL
             SELECT format('GRANT EXECUTE ON FUNCTION throughline.%I TO %s', proname, users) FROM given, functions
-            WHERE proname IN ('refuse_new_key', 'may_guard', 'wal_senders') AND has_function_privilege(to_regrole(users), oid, 'EXECUTE') IS NOT TRUE
+            WHERE proname IN ('refuse_new_key', 'may_guard', 'wal_senders', 'taken_attempts')
+              AND has_function_privilege(to_regrole(users), oid, 'EXECUTE') IS NOT TRUE
             UNION ALL
             SELECT format('REVOKE EXECUTE ON FUNCTION throughline.%I FROM PUBLIC', proname) FROM functions
             WHERE prosecdef AND proname <> 'hold_partition' AND has_function_privilege('public', oid, 'EXECUTE')

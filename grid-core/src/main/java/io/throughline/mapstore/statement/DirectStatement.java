@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's own writes to one map, in one round trip: BEGIN, the {@link CommitGuard}, the guarded writes, a seal for each row that an earlier
- * copy may still reach, what the rows say now, COMMIT, and a look at the replication that the commit was released by.
+ * copy may still reach, what the rows say now, the {@link Cutoff}, COMMIT, and a look at the replication that the commit was released by.
  *
  * <p>The row is the guard: there is no writer to be fenced. A later deadline refuses every copy with an earlier one.
  *
@@ -39,23 +39,25 @@ public record DirectStatement(
      *
      * @param copies as {@link Table.DirectWrites#write} takes them
      */
-    public List<DirectReply> write(Connection connection, List<DirectCopy> copies) throws SQLException {
+    public List<DirectReply> write(Connection connection, List<DirectCopy> copies, Cutoff cutoff) throws SQLException {
         DirectWrite first = copies.get(0).write();
         // A remove has no value that an interceptor could change.
         return send(
                 connection,
                 copies,
+                cutoff,
                 first.value() == null
                         ? Sql.of("false")
                         : marks.condition(connection, first.table().map()));
     }
 
     /** Only seals the row, and reads what it has taken. The reply is that of a map which is left to the members. */
-    public DirectReply seal(Connection connection, DirectCopy copy) throws SQLException {
-        return send(connection, List.of(copy), Sql.of("true")).get(0);
+    public DirectReply seal(Connection connection, DirectCopy copy, Cutoff cutoff) throws SQLException {
+        return send(connection, List.of(copy), cutoff, Sql.of("true")).get(0);
     }
 
-    private List<DirectReply> send(Connection connection, List<DirectCopy> copies, Sql marked) throws SQLException {
+    private List<DirectReply> send(Connection connection, List<DirectCopy> copies, Cutoff cutoff, Sql marked)
+            throws SQLException {
         Table table = copies.get(0).write().table();
         Sql rows = table.directWrites().write(copies, maxClockSkew);
         Sql hold = holdsPartition
@@ -68,6 +70,7 @@ public record DirectStatement(
                 .withParametersOf(marked)
                 .then(limit.impose())
                 .then(rows)
+                .then(cutoff.check(table))
                 .then(WriterGuard.commit(guard, limit));
         try (PreparedStatement statement = sql.prepare(connection)) {
             statement.execute();
@@ -88,7 +91,7 @@ public record DirectStatement(
     private record Row(
             boolean taken, long notBefore, @Nullable Object column, List<Long> attempts, long now) {}
 
-    /** The results are, in order: BEGIN, the guard, the writes and seals, the rows, COMMIT, the replication. */
+    /** The results are, in order: BEGIN, the guard, the writes and seals, the rows, the cutoff, COMMIT, the replication. */
     private List<DirectReply> replies(PreparedStatement statement, Table table, Sql writes, List<DirectCopy> copies)
             throws SQLException {
         statement.getMoreResults();
@@ -132,6 +135,7 @@ public record DirectStatement(
     }
 
     private boolean isDurable(PreparedStatement statement) throws SQLException {
+        statement.getMoreResults(); // the cutoff
         statement.getMoreResults(); // SET CONSTRAINTS
         limit.lift().skipToLastResult(statement);
         statement.getMoreResults(); // COMMIT

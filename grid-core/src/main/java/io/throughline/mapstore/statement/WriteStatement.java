@@ -91,7 +91,7 @@ public final class WriteStatement {
 
     private record Part(Kind kind, Table table, List<RowWrite> rows, Sql sql) {
 
-        static Part of(Kind kind, List<RowWrite> rows, Duration maxClockSkew) {
+        static Part of(Kind kind, List<RowWrite> rows, Duration maxClockSkew, BatchRights rights) {
             Table table = rows.get(0).table();
             Sql sql = switch (kind) {
                 case EXPIRE -> table.ends().expire(rows);
@@ -109,6 +109,14 @@ public final class WriteStatement {
                     Sql.of("SET CONSTRAINTS ALL IMMEDIATE")
                             .then(table.computedRows().readBack(rows));
             };
+            if (rights.writesReceipts() && (kind == Kind.ATTEMPT || kind == Kind.OUTCOMES)) {
+                sql = Receipts.addedTo(sql, rows);
+            }
+            if (rights.seesLocks()
+                    && (kind == Kind.DELETE || kind == Kind.ONE_BY_ONE)
+                    && rows.stream().anyMatch(RowWrite::deletes)) {
+                sql = Cutoff.awaitAbandonedWrites(table).then(sql);
+            }
             return new Part(kind, table, rows, sql);
         }
     }
@@ -132,19 +140,21 @@ public final class WriteStatement {
      * @param rows at least one, and none twice
      * @param maxClockSkew how far ahead of the shard's clock an attempt's deadline may be
      */
-    public static WriteStatement of(List<RowWrite> rows, Guard guard, Duration maxClockSkew) {
-        return of(rows, guard, maxClockSkew, false);
+    public static WriteStatement of(List<RowWrite> rows, Guard guard, Duration maxClockSkew, BatchRights rights) {
+        return of(rows, guard, maxClockSkew, rights, false);
     }
 
     /**
      * Ends the transaction of a batch that PostgreSQL has refused, and writes the batch again. Each row of a user's table gets a
      * savepoint, so that only the rows at fault are refused.
      */
-    public static WriteStatement afterRefusal(List<RowWrite> rows, Guard guard, Duration maxClockSkew) {
-        return of(rows, guard, maxClockSkew, true);
+    public static WriteStatement afterRefusal(
+            List<RowWrite> rows, Guard guard, Duration maxClockSkew, BatchRights rights) {
+        return of(rows, guard, maxClockSkew, rights, true);
     }
 
-    private static WriteStatement of(List<RowWrite> rows, Guard guard, Duration maxClockSkew, boolean oneByOne) {
+    private static WriteStatement of(
+            List<RowWrite> rows, Guard guard, Duration maxClockSkew, BatchRights rights, boolean oneByOne) {
         Map<String, Map<Kind, List<RowWrite>>> tables = new TreeMap<>();
         for (RowWrite row : rows) {
             Map<Kind, List<RowWrite>> kinds =
@@ -157,7 +167,7 @@ public final class WriteStatement {
         tables.values()
                 .forEach(table -> table.forEach((kind, some) -> {
                     some.sort(ORDER);
-                    parts.add(Part.of(kind, some, maxClockSkew));
+                    parts.add(Part.of(kind, some, maxClockSkew, rights));
                 }));
         parts.sort(Comparator.comparing(part -> part.kind() == Kind.READ_BACK));
         return new WriteStatement(parts, guard, oneByOne);

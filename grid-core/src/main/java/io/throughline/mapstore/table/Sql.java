@@ -99,6 +99,13 @@ public final class Sql {
         return of(before + text() + after).withParametersOf(this);
     }
 
+    /** Puts the last statement between two texts. Only the second may have parameters. */
+    public Sql withLastBetween(String before, String after) {
+        int last = statements.size() - 1;
+        statements.set(last, before + statements.get(last) + after);
+        return this;
+    }
+
     /** Appends other statements and their parameters. */
     public Sql then(Sql next) {
         statements.addAll(next.statements);

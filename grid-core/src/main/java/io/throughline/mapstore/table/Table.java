@@ -198,6 +198,7 @@ public interface Table {
 
         /**
          * The last statement returns a row for each attempt: its position, counted from 1, and the name of its {@link AttemptOutcome}.
+         * Its column {@code taken} says whether the attempt gets a receipt.
          *
          * @param maxClockSkew how far a deadline may be ahead of the shard's clock
          */

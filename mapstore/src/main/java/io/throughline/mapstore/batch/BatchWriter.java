@@ -241,7 +241,8 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
                 throw failure;
             }
             metrics.retried();
-            return WriteStatement.afterRefusal(rows, guard, maxClockSkew).execute(connection.jdbc(), stamp, lastLimit);
+            return WriteStatement.afterRefusal(rows, guard, maxClockSkew, writer.rights())
+                    .execute(connection.jdbc(), stamp, lastLimit);
         }
     }
 
@@ -250,13 +251,14 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         Collection<Table> tables = tablesOf(batch);
         Guard chosen = quickGuard.choose(connection, tables);
         lastLimit = limitOf(batch, tables, chosen);
-        BatchReply reply = WriteStatement.of(rows, chosen, maxClockSkew).execute(connection, stamp, lastLimit);
+        BatchReply reply =
+                WriteStatement.of(rows, chosen, maxClockSkew, writer.rights()).execute(connection, stamp, lastLimit);
         if (reply.applied() || chosen instanceof CommitGuard) {
             return reply;
         }
         quickGuard.forget();
         lastLimit = limitOf(batch, tables, guard);
-        return WriteStatement.of(rows, guard, maxClockSkew).execute(connection, stamp, lastLimit);
+        return WriteStatement.of(rows, guard, maxClockSkew, writer.rights()).execute(connection, stamp, lastLimit);
     }
 
     /** Tables of ours need no limit while the quick guard proves that they have no triggers. */

@@ -1,5 +1,7 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.statement.BatchRights;
+import io.throughline.mapstore.statement.Receipts;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
 import java.sql.Connection;
@@ -26,6 +28,8 @@ final class OwnWriterRow {
     private volatile @Nullable WriterStamp stamp;
     private volatile boolean fenced;
     private volatile boolean left;
+    private volatile BatchRights rights = BatchRights.ALL;
+    private volatile long receiptsPurgedUntil;
 
     OwnWriterRow(String shard, UUID self, Membership membership, Consumer<String> whenFenced) {
         this.shard = shard;
@@ -54,6 +58,8 @@ final class OwnWriterRow {
             return known;
         }
         if (!registered) {
+            readRights(connection);
+            maintainReceipts(connection);
             // An answer that is lost here leaves the duty to register; doing it twice is the same as once.
             WriterSql.register(connection, self, membership.address());
             registered = true;
@@ -65,6 +71,34 @@ final class OwnWriterRow {
         WriterStamp first = new WriterStamp(self, row.epoch());
         stamp = first;
         return first;
+    }
+
+    /** The rights are read only once, because a member must write receipts for all its attempts or for none. */
+    private void readRights(Connection connection) throws SQLException {
+        rights = BatchRights.of(connection);
+        if (!rights.writesReceipts()) {
+            log.warn(
+                    "{} lacks a schema migration, so a resilient put of a busy key can fail when a member pauses."
+                            + " Run 'grid-member migrate', and restart this member.",
+                    shard);
+        }
+        if (!rights.seesLocks()) {
+            log.warn(
+                    "This member may not read pg_locks on {}, so a resilient write that has failed as unknown can undo a later delete."
+                            + " Grant SELECT on pg_locks and EXECUTE on pg_lock_status to its role, and restart it.",
+                    shard);
+        }
+    }
+
+    BatchRights rights() {
+        return rights;
+    }
+
+    /** A failover empties the list of those who write receipts, so this must be repeated. */
+    void maintainReceipts(Connection connection) throws SQLException {
+        if (rights.writesReceipts()) {
+            receiptsPurgedUntil = Receipts.maintain(connection, self, receiptsPurgedUntil);
+        }
     }
 
     /**

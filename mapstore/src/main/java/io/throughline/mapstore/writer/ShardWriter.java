@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.writer.Duties.Gain;
@@ -173,6 +174,11 @@ public final class ShardWriter {
         return now.authorize(connection);
     }
 
+    /** It is known once {@link #authorize} has returned. */
+    public BatchRights rights() {
+        return session().ownRow().rights();
+    }
+
     public ShardRoutes routes() {
         return routes;
     }
@@ -214,6 +220,7 @@ public final class ShardWriter {
         if (stamp.routesVersion() < routes.version()) {
             routes.exchange(connection, stamp.member());
         }
+        session().ownRow().maintainReceipts(connection);
     }
 
     /**

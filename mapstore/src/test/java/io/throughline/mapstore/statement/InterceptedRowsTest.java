@@ -41,8 +41,8 @@ class InterceptedRowsTest {
                     AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END';
                 CREATE TRIGGER skip BEFORE INSERT ON words.entries FOR EACH ROW EXECUTE FUNCTION words.skip()""");
         RowWrite skipped = put(config, "words");
-        WriteStatement batch =
-                WriteStatement.of(List.of(put(config, "kv"), skipped), CommitGuard.STANDBYS, Duration.ofMinutes(1));
+        WriteStatement batch = WriteStatement.of(
+                List.of(put(config, "kv"), skipped), CommitGuard.STANDBYS, Duration.ofMinutes(1), BatchRights.ALL);
 
         try (Connection member = database.connect(SHARD);
                 Connection holder = database.connect(SHARD);

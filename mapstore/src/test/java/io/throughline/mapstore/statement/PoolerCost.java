@@ -116,8 +116,8 @@ final class PoolerCost {
         for (int batch = 0; batch < BATCHES * variants.size(); batch++) {
             int index = batch % variants.size();
             Variant variant = variants.get(index);
-            WriteStatement statement =
-                    WriteStatement.of(rows(table, rows, random), CommitGuard.STANDBYS, Duration.ofSeconds(1));
+            WriteStatement statement = WriteStatement.of(
+                    rows(table, rows, random), CommitGuard.STANDBYS, Duration.ofSeconds(1), BatchRights.ALL);
             long cpuBefore = cpuNanos(variant.pid());
             long begin = System.nanoTime();
             if (!statement

@@ -13,6 +13,7 @@ import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.statement.BatchReply;
+import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.CommitGuard;
 import io.throughline.mapstore.statement.WriteStatement;
 import io.throughline.mapstore.statement.WriterStamp;
@@ -79,7 +80,7 @@ class FenceAgainstBatchTest {
             rows.add(new RowWrite(
                     RowAddress.of(Verb.PUT, KV, "key-" + row, 0, "shard-1"), new ColumnValue(value, 8), null));
         }
-        return WriteStatement.of(rows, CommitGuard.STANDBYS, Duration.ofMinutes(1));
+        return WriteStatement.of(rows, CommitGuard.STANDBYS, Duration.ofMinutes(1), BatchRights.ALL);
     }
 
     @Test

@@ -10,6 +10,7 @@ final class Copies {
     private boolean mayArrive;
     private boolean follow;
     private boolean lost;
+    private boolean noneTaken;
     private @Nullable ShardClock clock;
 
     Copies(@Nullable SentAttempt attempt) {
@@ -34,7 +35,7 @@ final class Copies {
 
     /** When the first of them was sent; in an hour no clock knows where none may have arrived. */
     long firstSent() {
-        return mayArrive ? firstSent : Long.MAX_VALUE;
+        return mayArrive && !noneTaken ? firstSent : Long.MAX_VALUE;
     }
 
     /** The deadline of the next copy. */
@@ -68,12 +69,19 @@ final class Copies {
     /** The answer to the last copy is lost. */
     void lost() {
         lost = true;
+        noneTaken = false;
         mayArrive = true;
     }
 
     /** Whether that has happened: nobody else would know of that copy. */
     boolean anyLost() {
         return lost;
+    }
+
+    /** The row is sealed, and the attempt has no receipt. So the row has no copy that it could have forgotten. */
+    void noneWasTaken() {
+        noneTaken = true;
+        firstSent = Long.MAX_VALUE;
     }
 
     /** What was sent has certainly not been taken, and its deadline was a wrong clock's. */

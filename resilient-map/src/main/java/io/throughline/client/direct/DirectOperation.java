@@ -89,13 +89,19 @@ public final class DirectOperation {
 
     /**
      * Writes at the shard, or finds that the row has taken this operation already. The result fails with a {@link RefusedException} if
-     * nothing was written and nothing will be, and with an {@link UnknownOutcomeException} if it may be written, now or later. Its callbacks
+     * nothing was written and nothing will be, and with an {@link UnknownOutcomeException} if it may have been written. Its callbacks
      * run on a thread that other writes wait for.
      *
      * @param attempt what was sent through the cache before, and may still arrive; null where nothing was
      */
     public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending) {
-        PendingWrite pending = new PendingWrite(write, number, new Copies(attempt).on(shard.clock()), sending);
+        PendingWrite pending = new PendingWrite(write, number, shard, new Copies(attempt).on(shard.clock()), sending);
+        if (attempt != null) {
+            // Only a wrong clock gives an attempt a deadline beyond the timeout.
+            long latest = shard.now() + sending.timeout().toMillis();
+            pending.mayArriveUntil(
+                    shard.clock().nanosAfter(Math.min(attempt.attempt().deadline(), latest)));
+        }
         if (earlier != null) {
             pending.follow(startedBefore());
         }

@@ -7,6 +7,7 @@ import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ReadOnlyException;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.statement.Cutoff;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.LockHolders;
@@ -20,7 +21,11 @@ import io.throughline.mapstore.table.Table.Trait;
 import io.throughline.mapstore.table.ValueWatchers;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +56,7 @@ final class DirectSender {
     private final ShardPool pool;
     private final @Nullable OwnRights rights;
     private final Duration maxClockSkew;
+    private final Duration socketTimeout;
     private final boolean mustBeGuarded;
     private final TimeLimit longest;
 
@@ -60,7 +66,8 @@ final class DirectSender {
         this.rights = rights;
         this.maxClockSkew = config.attempts().maxClockSkew();
         this.mustBeGuarded = !config.acknowledgesDegraded();
-        this.longest = TimeLimit.within(config.connections().socketTimeout());
+        this.socketTimeout = config.connections().socketTimeout();
+        this.longest = TimeLimit.within(socketTimeout);
     }
 
     /** Returns the limit beyond which a row is refused as too slow. */
@@ -152,29 +159,71 @@ final class DirectSender {
         List<DirectCopy> copies = IntStream.range(0, sent.size())
                 .mapToObj(index -> nextCopy(sent.get(index), spreads.get(index)))
                 .toList();
+        Cutoff cutoff = Cutoff.of(
+                shard.now(),
+                socketTimeout,
+                sent.stream().mapToLong(write -> write.write().bytes()).sum());
+        long lastArrival = shard.clock().nanosAfter(cutoff.millis());
         List<DirectReply> replies;
         try {
             replies = sent.get(0).refusal() == null
-                    ? statement.write(connection.jdbc(), copies)
-                    : List.of(statement.seal(connection.jdbc(), copies.get(0)));
+                    ? statement.write(connection.jdbc(), copies, cutoff)
+                    : List.of(statement.seal(connection.jdbc(), copies.get(0), cutoff));
         } catch (SQLException failure) {
-            Result result = failed(connection, sent, failure, statement.limit(), System.nanoTime() - asked);
+            Result result =
+                    failed(connection, sent, failure, statement.limit(), System.nanoTime() - asked, lastArrival);
             if (result == Result.ROW_FAILED && sent.size() == 1) {
                 sent.get(0).failedAlone();
             }
             return result;
         }
         shard.clock().correct(replies.get(0).now(), asked, System.nanoTime());
+        Map<PendingWrite, Verdict> verdicts = verdicts(connection, sent, replies, spreads);
         for (int index = 0; index < keys.size(); index++) {
+            PendingWrite write = sent.get(index);
             long deadline = copies.get(index).deadline();
             try {
-                judge(sent.get(index), replies.get(index), deadline, spreads.get(index));
+                follow(Objects.requireNonNull(verdicts.get(write)), write, replies.get(index), deadline);
             } catch (ThroughlineException failure) {
-                sent.get(index).fail(failure);
+                write.fail(failure);
             }
             keys.get(index).endSkipped(replies.get(index), deadline);
         }
         return Result.ANSWERED;
+    }
+
+    /** If a row may have forgotten an attempt, the receipts decide. They know nothing of a direct copy whose answer was lost. */
+    private Map<PendingWrite, Verdict> verdicts(
+            ShardConnection connection, List<PendingWrite> sent, List<DirectReply> replies, List<ClockSpread> spreads) {
+        Map<PendingWrite, Verdict> verdicts = new HashMap<>();
+        List<PendingWrite> doubtful = new ArrayList<>();
+        for (int index = 0; index < sent.size(); index++) {
+            PendingWrite write = sent.get(index);
+            DirectReply reply = replies.get(index);
+            Copies copies = write.copies();
+            Verdict verdict = Verdict.of(
+                    write.write(),
+                    reply,
+                    copies.latest(),
+                    copies.firstSent(),
+                    spreads.get(index),
+                    maxClockSkew,
+                    mustBeGuarded);
+            verdicts.put(write, verdict);
+            if (reply.notBefore() >= copies.latest() - 1 && (reply.durable() || !mustBeGuarded)) {
+                write.wasSealed();
+                if (verdict.restsOnForgetting(reply) && !copies.anyLost()) {
+                    doubtful.add(write);
+                }
+            }
+        }
+        if (!doubtful.isEmpty()) {
+            new ReceiptLookup(shard, doubtful)
+                    .taken(connection)
+                    .ifPresent(taken -> doubtful.forEach(write -> verdicts.put(
+                            write, taken.contains(write.write().id()) ? Verdict.WRITTEN : Verdict.NEVER_TAKEN)));
+        }
+        return verdicts;
     }
 
     private ClockSpread spreadOf(PendingWrite write) {
@@ -194,10 +243,10 @@ final class DirectSender {
                 Verdict.forgottenFrom(copies.firstSent() - spread.behind()));
     }
 
-    private void judge(PendingWrite pending, DirectReply reply, long deadline, ClockSpread spread) {
+    private void follow(Verdict verdict, PendingWrite pending, DirectReply reply, long deadline) {
         DirectWrite write = pending.write();
         Copies copies = pending.copies();
-        switch (Verdict.of(write, reply, deadline, copies.firstSent(), spread, maxClockSkew, mustBeGuarded)) {
+        switch (verdict) {
             case WRITTEN -> {
                 if (mustBeGuarded && !reply.durable()) {
                     throw pending.failures().onOneMachine();
@@ -213,6 +262,7 @@ final class DirectSender {
             }
             case OVERTAKEN -> copies.after(reply.notBefore());
             case CHANGED -> {}
+            case NEVER_TAKEN -> copies.noneWasTaken();
             case AHEAD -> {
                 if (copies.mayArrive() || copies.follow()) {
                     throw pending.failures().ahead(deadline - reply.now(), copies.mayArrive());
@@ -232,12 +282,23 @@ final class DirectSender {
     }
 
     private Result failed(
-            ShardConnection connection, List<PendingWrite> sent, SQLException failure, TimeLimit limit, long nanos)
+            ShardConnection connection,
+            List<PendingWrite> sent,
+            SQLException failure,
+            TimeLimit limit,
+            long nanos,
+            long lastArrival)
             throws SQLException {
         sent.forEach(write -> write.failures().note(failure));
         FailureKind kind = connection.kindOf(failure);
         if (kind == FailureKind.MAYBE_STORED) {
-            sent.forEach(write -> write.copies().lost());
+            for (PendingWrite write : sent) {
+                write.copies().lost();
+                write.mayArriveUntil(lastArrival);
+            }
+        }
+        // A cutoff is also missed if the shard's clock has jumped. The next connection reads that clock again.
+        if (kind == FailureKind.MAYBE_STORED || Cutoff.wasMissed(failure)) {
             connection.discard();
             return setBack(sent);
         }

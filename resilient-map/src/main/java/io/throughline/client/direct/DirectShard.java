@@ -96,6 +96,10 @@ final class DirectShard implements AutoCloseable {
         return pool.shard();
     }
 
+    ShardConnection connect() throws SQLException {
+        return pool.connect();
+    }
+
     boolean isAt(ShardConfig shard) {
         return hosts.equals(shard);
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingWrite {
 
     private final long number;
+    private final DirectShard firstShard;
     private final Copies copies;
     private final Sending sending;
     private final CompletableFuture<DirectOutcome> result = new CompletableFuture<>();
@@ -28,11 +29,13 @@ final class PendingWrite {
     private boolean suspect;
     private long lockMetNanos;
     private int setbacks;
+    private long lastArrivalNanos = System.nanoTime();
 
     /** @param number higher than that of every write whose call began before this one was made */
-    PendingWrite(DirectWrite write, long number, Copies copies, Sending sending) {
+    PendingWrite(DirectWrite write, long number, DirectShard firstShard, Copies copies, Sending sending) {
         this.write = write;
         this.number = number;
+        this.firstShard = firstShard;
         this.copies = copies;
         this.sending = sending;
     }
@@ -77,6 +80,23 @@ final class PendingWrite {
             other = other.earlier;
         }
         return other;
+    }
+
+    /** Returns where the row was when the call began. */
+    DirectShard firstShard() {
+        return firstShard;
+    }
+
+    /** Notes until which {@link System#nanoTime} the shard would accept an unanswered copy. */
+    void mayArriveUntil(long nanos) {
+        if (nanos - lastArrivalNanos > 0) {
+            lastArrivalNanos = nanos;
+        }
+    }
+
+    /** Notes that the row now rejects all copies that were sent. */
+    void wasSealed() {
+        lastArrivalNanos = System.nanoTime();
     }
 
     Copies copies() {
@@ -195,6 +215,12 @@ final class PendingWrite {
     /** Gives the caller the outcome of a write that has ended. The caller's callbacks run here, so no lock or connection may be held. */
     void answer() {
         if (outcome == null) {
+            // The caller may write the key again as soon as it hears of the failure, so no copy may arrive after that.
+            long wait = lastArrivalNanos - System.nanoTime();
+            if (wait > 0) {
+                firstShard.writes().answerLater(this, wait);
+                return;
+            }
             result.completeExceptionally(failure);
         } else {
             result.complete(outcome);

@@ -23,6 +23,8 @@ enum Verdict {
     AHEAD,
     /** An earlier copy may have been taken, and forgotten since. */
     FORGOTTEN,
+    /** The row could not rule that out, but the receipts have: try again. */
+    NEVER_TAKEN,
     /** The write would not have been durable, so nothing was written. */
     NOT_REPLICATED,
     /** The map has interceptors. No copy has been taken, and the seal keeps the earlier ones out. */
@@ -85,6 +87,11 @@ enum Verdict {
         boolean skipped = reply.intercepted()
                 || (write.table().has(Trait.COMPUTED_ROWS) && !write.kind().conditional());
         return skipped ? ALTERED : CHANGED;
+    }
+
+    /** Tells whether this verdict was given without knowing if the row has taken an earlier copy. */
+    boolean restsOnForgetting(DirectReply reply) {
+        return this == FORGOTTEN || (this == WRITTEN && !reply.taken());
     }
 
     /** The row of a user's table is expected to differ from the value. */

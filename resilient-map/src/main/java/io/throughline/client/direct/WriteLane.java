@@ -62,6 +62,7 @@ final class WriteLane {
     private final Semaphore connections;
     private final ScheduledExecutorService threads;
     private final ScheduledExecutorService sideThreads;
+    private final ScheduledExecutorService failures;
     private final DistributionSummary batchRows;
     private final Map<QueueName, WriteQueue> queues = new ConcurrentHashMap<>();
     private final Map<Row, PendingWrite> suspects = new ConcurrentHashMap<>();
@@ -82,6 +83,7 @@ final class WriteLane {
         this.connections = new Semaphore(writers, true);
         this.threads = threads("throughline-direct-write-" + shard, writers);
         this.sideThreads = threads("throughline-direct-side-" + shard, Math.max(1, writers - 1));
+        this.failures = threads("throughline-direct-failures-" + shard, 1);
         this.batchRows = DistributionSummary.builder("throughline.client.direct.batch.rows")
                 .description("direct writes that each commit has stored")
                 .tag("shard", shard)
@@ -288,6 +290,10 @@ final class WriteLane {
             next.add(write);
         }
         return next != null;
+    }
+
+    void answerLater(PendingWrite write, long nanos) {
+        later(failures, nanos, write::answer);
     }
 
     private static void later(ScheduledExecutorService threads, long nanos, Runnable task) {

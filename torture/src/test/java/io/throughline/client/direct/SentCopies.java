@@ -99,7 +99,7 @@ public record SentCopies(long latest, long firstSent, boolean any, boolean mayAr
             case OVERTAKEN -> Said.OVERTAKEN;
             case CHANGED -> Said.TRY_AGAIN;
             case FORGOTTEN -> Said.FORGOTTEN;
-            case CONDITION_FAILED, AHEAD, NOT_REPLICATED, LEFT_TO_MEMBERS, ALTERED ->
+            case NEVER_TAKEN, CONDITION_FAILED, AHEAD, NOT_REPLICATED, LEFT_TO_MEMBERS, ALTERED ->
                 throw new IllegalStateException("the model has no " + verdict);
         };
     }

@@ -61,6 +61,12 @@ enum Bounds {
             1,
             Scenario.of(Budget.NONE.withCuts(1).withTicks(1), client(RESILIENT_REMOVE), client(RESILIENT_REMOVE))
                     .with(Trait.GIVES_UP)),
+    GIVEN_UP_BY_AN_EARLIER_CLIENT(1, GIVEN_UP.scenario.with(Trait.GIVES_UP, Trait.EARLIER_CLIENTS)),
+    GIVEN_UP_BEFORE_A_PUT(
+            1,
+            Scenario.of(Budget.NONE.withCuts(1).withTicks(1), client(RESILIENT_PUT, PLAIN_PUT))
+                    .with(Trait.GIVES_UP)),
+    TWO_FALLBACKS_WITH_RECEIPTS(1, TWO_FALLBACKS.scenario.with(Trait.COMPLETE_RECEIPTS)),
     SECOND_RUN(
             1, Scenario.of(Budget.NONE.withDuplicates(1).withTicks(1), client(RESILIENT_PUT), client(RESILIENT_PUT))),
     STANDBY_REFILLS(
@@ -154,7 +160,9 @@ enum Bounds {
             case ROW_GUARD, ID_IN_ATTEMPTS, OVERLAY_WITHOUT_VALUES, REPEATED_NOT_KEPT -> FALLBACK_BESIDE_A_PUT;
             case FORGOTTEN_REFUSED, SEAL, LATER_DEADLINES -> LOST_COPY;
             case LATE_ATTEMPTS_REFUSED -> SECOND_RUN;
-            case DEADLINE_IN_ROW -> GIVEN_UP;
+            case DEADLINE_IN_ROW -> GIVEN_UP_BY_AN_EARLIER_CLIENT;
+            case CUTOFF, FAILURE_WAITS -> GIVEN_UP_BEFORE_A_PUT;
+            case RECEIPTS -> TWO_FALLBACKS_WITH_RECEIPTS;
             case SECOND_RUN_UNKNOWN -> HAND_OVER_AND_REFUSALS;
             case TOMBSTONES -> FALLBACK_BESIDE_A_DELETE;
             case OVERLAY, OVERLAY_UNTIL_EVICTED, EVICTED_AFTERWARDS -> FALLBACK_BESIDE_A_GET;

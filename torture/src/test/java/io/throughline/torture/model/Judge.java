@@ -2,6 +2,8 @@ package io.throughline.torture.model;
 
 import io.throughline.torture.model.Ledger.Fate;
 import io.throughline.torture.model.Ledger.Told;
+import io.throughline.torture.model.Scenario.Trait;
+import java.util.stream.IntStream;
 
 /** The properties: what is looked at when an operation takes effect, when a client is told, and when it reads. */
 final class Judge {
@@ -38,21 +40,36 @@ final class Judge {
 
     /**
      * What ended in an error may still be written, and no more than that: a plain put until its member is fenced, a resilient one
-     * until a later deadline is on the row. And no batch of a member that was replaced, over what its successor has
+     * until any write that began after its failure is on the row. And no batch of a member that was replaced, over what its successor has
      * acknowledged.
      */
-    private static boolean late(State state, Operation operation, int member, long deadline) {
+    private boolean late(State state, Operation operation, int member, long deadline) {
         Ledger ledger = state.ledger();
         Told told = ledger.of(operation).told();
         if (member != NO_MEMBER && member != state.owner() && ledger.hasAcknowledged(state.owner())) {
             return true;
         }
         if (operation.resilient()) {
-            return told == Told.WRITTEN || (told == Told.UNKNOWN && deadline <= ledger.latest());
+            return told == Told.WRITTEN || (told == Told.UNKNOWN && isSettled(state, operation, deadline));
         }
         return told != Told.UNKNOWN
                 && ledger.fates().stream()
                         .anyMatch(other -> other.told() == Told.WRITTEN && other.hadEnded(operation.number()));
+    }
+
+    private boolean isSettled(State state, Operation unknown, long deadline) {
+        Ledger ledger = state.ledger();
+        if (setting.has(Trait.EARLIER_CLIENTS)) {
+            return deadline <= ledger.latest();
+        }
+        return IntStream.range(1, ledger.fates().size())
+                .anyMatch(other -> ledger.fates().get(other).hadEnded(unknown.number())
+                        && state.history().positionOf(other) > 0);
+    }
+
+    /** A fallback ends as unknown, because its row may have forgotten it. */
+    State forgotten(State state) {
+        return setting.has(Trait.COMPLETE_RECEIPTS) ? broken(state, Property.DECIDED) : state;
     }
 
     /** A client hears that nothing was stored, and that nothing will be. */

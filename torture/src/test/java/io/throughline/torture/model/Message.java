@@ -63,11 +63,12 @@ sealed interface Message {
     }
 
     /** One copy of a client's own write. */
-    record Direct(int operation, long deadline, long forgottenFrom, boolean seal, boolean orphan) implements Message {
+    record Direct(int operation, long deadline, long cutoff, long forgottenFrom, boolean seal, boolean orphan)
+            implements Message {
         @Override
         public long order() {
             int rest = (int) Math.min(forgottenFrom, 0xFFFF) * 4 + (seal ? 2 : 0) + (orphan ? 1 : 0);
-            return packed(5, operation, 0, deadline, rest);
+            return packed(5, operation, (int) (cutoff / 100), deadline, rest);
         }
     }
 

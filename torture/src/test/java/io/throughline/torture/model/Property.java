@@ -12,7 +12,7 @@ public enum Property {
     ONE_AT_A_TIME("the answers are those of a map that takes the calls one at a time"),
     PROCESSED_ONCE("an entry processor runs once for each delivery, and is stored at most once"),
     OWN_REFUSAL("no put is refused for the value of another call"),
-    DECIDED("no fallback ends as unknown because a run has made its row forget it"),
+    DECIDED("no fallback ends as unknown because its row may have forgotten it"),
     EVERY_VALUE_SEEN("a trigger sees every write that arrives after its creation"),
     EVERY_BACKUP_AWAITED("no put returns while a backup holds an older value"),
     NO_COPY_KEPT("a promoted backup never serves its copy"),

@@ -29,8 +29,7 @@ final class ResilientClientRules implements Rules {
                 switch (client.phase()) {
                     case IDLE -> starts(state, operation, moves);
                     case CACHE -> timesOut(state, operation, moves);
-                    case FALLING_BACK -> sends(state, operation, moves);
-                    case SENDING_AGAIN -> {
+                    case FALLING_BACK, SENDING_AGAIN -> {
                         sends(state, operation, moves);
                         givesUp(state, operation, moves);
                     }
@@ -91,7 +90,13 @@ final class ResilientClientRules implements Rules {
         Client client = state.client(operation.client());
         SentCopies copies = copy(client, state.now());
         boolean seal = client.copies().mayArrive();
-        Direct direct = new Direct(operation.number(), copies.latest(), copies.forgottenFrom(), seal, false);
+        Direct direct = new Direct(
+                operation.number(),
+                copies.latest(),
+                state.now() + Setting.CUTOFF_MILLIS,
+                copies.forgottenFrom(),
+                seal,
+                false);
         moves.add(
                 state.with(operation.client(), client.sends(copies)).plus(direct),
                 "client %d sends its %s to the shard, with deadline %d",
@@ -113,7 +118,8 @@ final class ResilientClientRules implements Rules {
         Client client = state.client(operation.client());
         for (Message message : state.sea()) {
             if (message instanceof Direct sent && sent.operation() == operation.number() && !sent.orphan()) {
-                Direct orphan = new Direct(sent.operation(), sent.deadline(), sent.forgottenFrom(), sent.seal(), true);
+                Direct orphan = new Direct(
+                        sent.operation(), sent.deadline(), sent.cutoff(), sent.forgottenFrom(), sent.seal(), true);
                 moves.add(
                         state.minus(sent)
                                 .plus(orphan)
@@ -128,13 +134,23 @@ final class ResilientClientRules implements Rules {
     }
 
     private void givesUp(State state, Operation operation, Moves moves) {
-        if (setting.has(Trait.GIVES_UP)) {
+        boolean waits = setting.has(Mechanism.FAILURE_WAITS) && !setting.has(Trait.EARLIER_CLIENTS);
+        if (setting.has(Trait.GIVES_UP) && !(waits && mayBeAccepted(state, operation))) {
             moves.add(
                     answers.unknown(state, operation),
                     "client %d gives up: it is unknown what became of its %s",
                     operation.client() + 1,
                     operation);
         }
+    }
+
+    private static boolean mayBeAccepted(State state, Operation operation) {
+        long deadline = state.client(operation.client()).copies().firstSent() + Setting.CACHE_TIMEOUT_MILLIS;
+        return (operation.kind() == Kind.RESILIENT_PUT && deadline >= state.now())
+                || state.sea().stream()
+                        .anyMatch(message -> message instanceof Direct copy
+                                && copy.operation() == operation.number()
+                                && copy.cutoff() >= state.now());
     }
 
     private void reads(State state, Operation operation, Moves moves) {

@@ -6,7 +6,9 @@ import io.throughline.mapstore.attempt.Attempt;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.statement.BatchReply;
+import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.CommitGuard;
+import io.throughline.mapstore.statement.Cutoff;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.DirectStatement;
 import io.throughline.mapstore.statement.WriteStatement;
@@ -80,8 +82,8 @@ class RowAgreementTest {
     }
 
     private BatchReply run(List<RowWrite> writes) throws SQLException {
-        BatchReply reply =
-                WriteStatement.of(writes, CommitGuard.STANDBYS, SKEW).execute(shard.connection(), AgreementShard.STAMP);
+        BatchReply reply = WriteStatement.of(writes, CommitGuard.STANDBYS, SKEW, BatchRights.ALL)
+                .execute(shard.connection(), AgreementShard.STAMP);
         assertThat(reply.applied()).isTrue();
         return reply;
     }
@@ -168,7 +170,7 @@ class RowAgreementTest {
 
     private void send(DirectStatement statement, List<DirectCopy> batch, Map<String, Row> expected)
             throws SQLException {
-        List<DirectReply> replies = statement.write(shard.connection(), batch);
+        List<DirectReply> replies = statement.write(shard.connection(), batch, inAnHour());
         for (int index = 0; index < batch.size(); index++) {
             DirectWrite write = batch.get(index).write();
             assertThat(replies.get(index).taken())
@@ -188,12 +190,19 @@ class RowAgreementTest {
         for (long id = 4; id <= 8; id += 2) {
             statement.write(
                     shard.connection(),
-                    List.of(new DirectCopy(direct("key", false, id), now + id, false, Long.MAX_VALUE)));
+                    List.of(new DirectCopy(direct("key", false, id), now + id, false, Long.MAX_VALUE)),
+                    inAnHour());
         }
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.REPEATED);
         statement.write(
-                shard.connection(), List.of(new DirectCopy(direct("key", true, 10), now + 10, false, Long.MAX_VALUE)));
+                shard.connection(),
+                List.of(new DirectCopy(direct("key", true, 10), now + 10, false, Long.MAX_VALUE)),
+                inAnHour());
         assertThat(run(List.of(attempt)).outcomeOf(attempt)).isEqualTo(AttemptOutcome.APPLIED);
+    }
+
+    private Cutoff inAnHour() {
+        return Cutoff.of(now, Duration.ofHours(1), 0);
     }
 
     private static DirectWrite direct(String key, boolean removes, long id) {

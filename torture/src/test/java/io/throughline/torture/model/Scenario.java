@@ -35,6 +35,10 @@ record Scenario(
         THIRD_MEMBER,
         /** A resilient client may give up on what it has sent to the shard. */
         GIVES_UP,
+        /** The clients are of 0.4.0. They have no cutoffs, so only a later direct write keeps an unknown write out. */
+        EARLIER_CLIENTS,
+        /** The shard's receipts are complete, so no fallback may end as unknown. No direct copy may get lost. */
+        COMPLETE_RECEIPTS,
         /** A resilient client may go to the shard without asking the cache. */
         BREAKER
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 final class Setting {
 
     static final long CACHE_TIMEOUT_MILLIS = 50;
+    static final long CUTOFF_MILLIS = 50;
     static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
     private final Scenario scenario;

@@ -1,6 +1,7 @@
 package io.throughline.torture.model;
 
 import io.throughline.client.direct.SentCopies;
+import io.throughline.client.direct.SentCopies.Said;
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.statement.DirectReply;
 import io.throughline.mapstore.statement.Obstacle;
@@ -126,6 +127,15 @@ final class ShardRules implements Rules {
 
     private void runs(State state, Direct direct, Moves moves) {
         Operation operation = setting.operation(direct.operation());
+        if (direct.cutoff() < state.now() && setting.has(Mechanism.CUTOFF) && !setting.has(Trait.EARLIER_CLIENTS)) {
+            Client client = state.client(operation.client());
+            State rest = state.minus(direct);
+            moves.add(
+                    direct.orphan() ? rest : rest.with(operation.client(), client.sendsAgain(client.copies())),
+                    "the direct copy of the %s has missed its cutoff",
+                    operation);
+            return;
+        }
         RowRules.Written written = rows.direct(
                 state.row(),
                 operation.deletes(),
@@ -168,14 +178,21 @@ final class ShardRules implements Rules {
             return state;
         }
         SentCopies copies = client.copies();
-        return switch (copies.verdict(reply, MAX_CLOCK_SKEW)) {
+        Said said = copies.verdict(reply, MAX_CLOCK_SKEW);
+        boolean doubtful = said == Said.FORGOTTEN || (said == Said.WRITTEN && !reply.taken());
+        if (doubtful && setting.has(Trait.COMPLETE_RECEIPTS) && setting.has(Mechanism.RECEIPTS)) {
+            return state.history().positionOf(operation.number()) > 0
+                    ? answers.writtenByShard(state, operation)
+                    : state.with(number, client.sendsAgain(new SentCopies(copies.latest(), state.now(), true, false)));
+        }
+        return switch (said) {
             case WRITTEN ->
                 answers.writtenByShard(
                         reply.taken() ? judge.durable(state, operation) : judge.overwritten(state, operation),
                         operation);
             case OVERTAKEN -> state.with(number, client.sendsAgain(copies.after(reply.notBefore())));
             case TRY_AGAIN -> state.with(number, client.sendsAgain(copies));
-            case FORGOTTEN -> answers.unknown(state, operation);
+            case FORGOTTEN -> answers.unknown(judge.forgotten(state), operation);
         };
     }
 }

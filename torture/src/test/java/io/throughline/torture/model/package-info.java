@@ -7,7 +7,7 @@
  *       resume, be killed, be removed, or hand the partition over. Hazelcast then runs the unfinished operations again on the new owner.
  *   <li>A shard with the key's row, the writer rows, and a standby that lags. A batch locks its writer row in one step, and commits in a
  *       later one.
- *   <li>Two or three stock and resilient clients, with attempts, timeouts, retries, seals, evictions and overlays.
+ *   <li>Two or three stock and resilient clients, with attempts, timeouts, retries, cutoffs, seals, receipts, evictions and overlays.
  * </ul>
  *
  * <p>Any message may arrive next, or never. Entries expire and timeouts fire at any time. A statement whose connection was lost may still

@@ -69,7 +69,8 @@ final class EntriesBatches implements Table.Batches {
                 WHEN row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1] THEN 'APPLIED'
                 WHEN batch.id = ANY (row.attempts) THEN 'REPEATED'
                 WHEN row.not_before >= batch.deadline OR batch.deadline <= %s THEN 'OVERTAKEN'
-                ELSE 'AHEAD' END%s
+                ELSE 'AHEAD' END%s,
+                row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1] AS taken
             FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) WITH ORDINALITY AS batch (<<map, >>key, deadline, id, number)
             LEFT JOIN {table} AS row ON <<row.map = batch.map AND >>row.key = batch.key""";
 

@@ -92,7 +92,7 @@ final class UserBatches implements Table.Batches, ComputedRows {
                     WHEN age(row.xmin) <= 0 AND batch.id IN (row.attempts[1], row.admitted[1]) THEN 'APPLIED'
                     WHEN batch.id = ANY (row.attempts) THEN 'REPEATED'
                     WHEN batch.deadline > %s THEN 'AHEAD'
-                    ELSE 'OVERTAKEN' END
+                    ELSE 'OVERTAKEN' END, batch.id = row.attempts[1] AS taken
                 FROM unnest(%s, %s, %s) WITH ORDINALITY AS batch (key, deadline, id, number)
                 LEFT JOIN LATERAL (SELECT xmin, attempts, admitted FROM %s AS row WHERE %s OFFSET 0) AS row ON true""".formatted(
                         UserStatements.latest(maxClockSkew),

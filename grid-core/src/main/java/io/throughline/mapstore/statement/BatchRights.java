@@ -1,0 +1,29 @@
+package io.throughline.mapstore.statement;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * What a shard allows a member's batches to do for resilient clients. Earlier releases needed neither right, so a member works without them.
+ *
+ * @param writesReceipts false until the schema migration for {@link Receipts} has run
+ * @param seesLocks false if an administrator has hidden {@code pg_locks}, in which deletes look for a {@link Cutoff}
+ */
+public record BatchRights(boolean writesReceipts, boolean seesLocks) {
+
+    public static final BatchRights ALL = new BatchRights(true, true);
+
+    private static final String QUERY = """
+            SELECT has_table_privilege(to_regclass('throughline.receipt'), 'INSERT'),
+                has_table_privilege('pg_catalog.pg_locks', 'SELECT') AND has_function_privilege('pg_lock_status()', 'EXECUTE')""";
+
+    public static BatchRights of(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(QUERY)) {
+            row.next();
+            return new BatchRights(row.getBoolean(1), row.getBoolean(2));
+        }
+    }
+}
