@@ -86,6 +86,10 @@ public final class HeardEvents {
     }
 
     private boolean mustBeHeard(Operation write, long until) {
+        if (write.call() == Call.PUT_ALL && !disturbances.allWasWell(write.invoked(), write.completed())) {
+            // The error of a putAll can list a key as stored, and such a call only evicts its entries.
+            return false;
+        }
         long due = write.completed() + MARGIN;
         return isAcknowledgedByMember(write)
                 && due <= until
