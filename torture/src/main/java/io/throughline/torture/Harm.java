@@ -107,4 +107,8 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
     boolean overlaps(long from, long to) {
         return begun <= to && ended >= from;
     }
+
+    Harm until(long moment) {
+        return new Harm(type, names, begun, healed, Math.min(ended, moment));
+    }
 }

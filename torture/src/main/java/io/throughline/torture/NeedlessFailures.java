@@ -5,6 +5,7 @@ import io.throughline.torture.check.Kind;
 import io.throughline.torture.check.Wording;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
+import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Failure;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Operation;
@@ -43,12 +44,21 @@ final class NeedlessFailures {
                         .allMatch(excused);
     }
 
-    /** A map with an interceptor has no fallback. Its calls need the owner, a majority of the members, and the answers of the backups. */
+    /** A map with an interceptor has no fallback, so its calls need the key's owner and a majority of the members. */
     private static boolean neededItsMember(Operation operation, Troubles troubles) {
-        return Workload.ofKey(operation.key()).map() == MapName.MASKED
-                && (troubles.moved(operation)
-                        || troubles.harmsDuring(operation)
-                                .anyMatch(harm -> harm.isOfMember() || harm.type() == Harm.Type.CLOCK));
+        if (Workload.ofKey(operation.key()).map() != MapName.MASKED) {
+            return false;
+        }
+        int struck = troubles.harmsDuring(operation)
+                .filter(Harm::isOfMember)
+                .mapToInt(harm -> harm.names().size())
+                .sum();
+        // The Python client may follow the member list of the struck member, and a wrong clock spoils every member's
+        // heartbeats.
+        return troubles.moved(operation)
+                || troubles.of(operation).ownerStruck.overlap(operation)
+                || struck > (operation.kind() == ClientKind.PYTHON ? 0 : 1)
+                || troubles.harmsDuring(operation).anyMatch(harm -> harm.type() == Harm.Type.CLOCK);
     }
 
     private static Finding finding(List<Failure> alike) {

@@ -13,7 +13,6 @@ import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Failure;
 import io.throughline.torture.history.Operation;
 import io.throughline.torture.workload.KeyGroups;
-import io.throughline.torture.workload.Workload;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumMap;
@@ -94,11 +93,7 @@ final class Recorder {
     }
 
     private static boolean isExpected(Operation operation, String error) {
-        if (error.startsWith("UNKNOWN ATTEMPT_REPEATED")) {
-            // A busy member makes a put fall back, and the rest of its burst can push it out of the four operations
-            // that a row remembers. On a user's table, later puts may have written other columns, so nobody can tell.
-            return Workload.ofKey(operation.key()) == Workload.TABLE_BURST;
-        }
+
         if (operation.action() instanceof Action.Put put && put.violatesConstraint()) {
             if (operation.call().commits()
                     && operation.outcome() != AnswerKind.REFUSED
@@ -112,7 +107,7 @@ final class Recorder {
                 || (operation.kind() == ClientKind.STRATEGY && error.startsWith("REFUSED "));
     }
 
-    /** The first failure of each kind, without those that invalid puts, bursts, a partitioning strategy or a destroy explain. */
+    /** The first failure of each kind, without those that invalid puts, a partitioning strategy or a destroy explain. */
     synchronized List<String> firstErrors() {
         return List.copyOf(firstErrors.values());
     }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,7 +80,7 @@ final class Troubles {
     private void noteTimedOutLock(Operation holder) {
         if (holder.completed() - holder.invoked() >= LEASE || holder.outcome() == AnswerKind.UNKNOWN) {
             harmsDuring(holder)
-                    .filter(Harm::isOfMember)
+                    .filter(harm -> harm.isOfMember() || harm.type() == Harm.Type.CLOCK)
                     .forEach(harm -> timedOutLocks
                             .computeIfAbsent(holder.key(), key -> new Spans())
                             .add(
@@ -118,7 +119,8 @@ final class Troubles {
                 .getOrDefault(key.partition, List.of())
                 .forEach(each -> key.moved.add(each.from() - MARGIN, each.to() + MARGIN));
         for (Stay stay : onMembers) {
-            key.moved.add(stay.to() - MARGIN, stay.to() + MARGIN);
+            key.moved.add(
+                    (stay.place().equals(Whereabouts.NOBODY) ? stay.from() : stay.to()) - MARGIN, stay.to() + MARGIN);
             key.ownerChanged.add(stay.to() - MARGIN, stay.to() + MARGIN);
         }
         for (Loss loss : whereabouts.losses()) {
@@ -136,7 +138,11 @@ final class Troubles {
                 }
                 // An entry takes its wrong end along when it migrates, and one that was loaded last stays one time to
                 // live more.
-                case CLOCK -> addIfThere(key.clockShifted, harm, onMembers, Judgement.STALENESS);
+                case CLOCK -> {
+                    addIfThere(key.clockShifted, harm, onMembers, Judgement.STALENESS);
+                    // To Hazelcast's timeouts, a jump looks like a pause.
+                    addWhileThere(key.ownerStruck, harm.until(harm.healed() + MARGIN), onMembers);
+                }
                 // A move that has lost one of its shards keeps the partition out of service on the other one too.
                 case SHARD -> addIfThere(key.shardUnwell, harm, onShards, MARGIN);
                 case LINK -> addIfThere(key.linkHeld, harm, onShards, MARGIN);
@@ -147,25 +153,21 @@ final class Troubles {
         return key;
     }
 
-    /** A member that is cut off ends up telling its clients that it owns every partition. No migration backs that claim. */
+    /** A member that is cut off ends up claiming every partition. In truth it can gain none, unless another member fails too. */
     private boolean ownedWhenLost(int partition, Loss loss) {
         List<Stay> stays = owners.getOrDefault(partition, List.of());
         Predicate<String> lost = loss.member()::equals;
         long failed = failedAt(loss);
-        return wasAt(stays, lost, loss.at(), loss.at())
-                && (wasAt(stays, lost, failed, failed)
-                        || wasAt(migrations.getOrDefault(partition, List.of()), lost, failed, loss.at()));
+        boolean onlyThisOne = harms.stream()
+                .filter(harm -> harm.isOfMember() && harm.overlaps(failed, loss.at()))
+                .allMatch(harm -> harm.names().equals(Set.of(loss.member())));
+        return wasAt(stays, lost, loss.at(), loss.at()) && (!onlyThisOne || wasAt(stays, lost, failed, failed));
     }
 
     /** A lost member's successor has the same name, and is unharmed while it gets its partitions. */
     private Harm untilReplaced(Harm harm) {
         long over = Math.max(harm.healed(), lastLoss(harm).orElse(harm.ended())) + MARGIN;
-        return new Harm(
-                harm.type(),
-                harm.names(),
-                harm.begun(),
-                harm.healed(),
-                harm.names().isEmpty() ? harm.ended() : Math.min(harm.ended(), over));
+        return harm.names().isEmpty() ? harm : harm.until(over);
     }
 
     /** Clients can go on listing a member long after the fault that has ended it. */

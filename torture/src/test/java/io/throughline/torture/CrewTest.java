@@ -7,15 +7,12 @@ import io.throughline.torture.clients.Answer;
 import io.throughline.torture.clients.RunClock;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
-import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
-import io.throughline.torture.history.Call;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
 import io.throughline.torture.workload.Workload;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -92,19 +89,6 @@ final class CrewTest {
             client.askedBy.join();
         }
         return crew;
-    }
-
-    @Test
-    void only_a_burst_on_a_users_table_excuses_a_repeated_attempt() {
-        for (String key : List.of("table-burst-1", "burst-1")) {
-            Map<String, Action> put = Map.of(key, new Action.Put("v"));
-            recorder.record(
-                    new Client(1, true),
-                    Call.SINGLE,
-                    new Answer(put, 0, 1, AnswerKind.UNKNOWN, true, "UNKNOWN ATTEMPT_REPEATED"));
-        }
-
-        assertThat(recorder.firstErrors()).singleElement().asString().startsWith("operation 1 on key burst-1 ");
     }
 
     @Test

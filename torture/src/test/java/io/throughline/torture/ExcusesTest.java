@@ -91,6 +91,7 @@ final class ExcusesTest {
             kill-member member-1 20 30; lost member-1 21                | GOOD
             kill-member member-2 20 30; lost member-2 21; migrated 0 21 | VIOLATED
             stall-member member-1 20 21                                 | VIOLATED
+            cut-network member-2 10 25; rerouted 1 20; lost member-2 22 | VIOLATED
             """)
     void a_quick_set_runs_twice_only_if_its_owner_is_lost(String events, Verdict expected) {
         assertThat(verdict("reg-0", "p1 put a 20..22; p2 swap a b 20..21; p2 get a 23..23", events))
@@ -182,6 +183,7 @@ final class ExcusesTest {
     @CsvSource(delimiter = '|', textBlock = """
             stall-member member-1 20 40 | GOOD
             stall-member member-1 1 10  | VIOLATED
+            stall-member member-2 20 40 | VIOLATED
             """)
     void a_map_with_an_interceptor_has_no_fallback(String events, Verdict expected) {
         assertThat(verdict("masked-mixed-0", "r1 put a 20..35 refused", events)).isEqualTo(expected);

@@ -25,13 +25,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RecorderTest {
 
     private static final Map<String, Action> PUTS =
-            new TreeMap<>(Map.of("bulk-0", new Action.Put("a"), "bulk-1", new Action.Put("b")));
+            new TreeMap<>(Map.of("table-burst-0", new Action.Put("a"), "table-burst-1", new Action.Put("b")));
 
     private final Recorder recorder = new Recorder();
 
     @Test
     void each_key_of_a_put_all_has_its_own_path() {
-        record(ClientKind.RESILIENT, Call.PUT_ALL, () -> new GridCalls.Done(PUTS, true, Set.of("bulk-0")));
+        record(ClientKind.RESILIENT, Call.PUT_ALL, () -> new GridCalls.Done(PUTS, true, Set.of("table-burst-0")));
 
         assertThat(recorder.direct().stream()).containsExactly(1);
     }
@@ -47,11 +47,20 @@ final class RecorderTest {
             ClientKind kind, Call call, AnswerKind ofOther) {
         record(kind, call, () -> {
             throw new IllegalStateException("[REFUSED OVERLOADED] put (partition "
-                    + KeyPartition.of("bulk-0", KeyGroups.PARTITIONS) + ", shard-1)");
+                    + KeyPartition.of("table-burst-0", KeyGroups.PARTITIONS) + ", shard-1)");
         });
 
         assertThat(recorder.operations()).extracting(Operation::outcome).containsExactly(AnswerKind.REFUSED, ofOther);
         assertThat(recorder.resilientFailures()).hasSize(kind == ClientKind.RESILIENT ? 1 : 0);
+    }
+
+    @Test
+    void a_repeated_attempt_is_a_failure_like_any_other() {
+        record(ClientKind.RESILIENT, Call.PIPELINED, () -> {
+            throw new IllegalStateException("[UNKNOWN ATTEMPT_REPEATED] put");
+        });
+
+        assertThat(recorder.firstErrors()).hasSize(1);
     }
 
     private void record(ClientKind kind, Call call, Supplier<GridCalls.Done> result) {

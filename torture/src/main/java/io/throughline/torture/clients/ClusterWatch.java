@@ -115,7 +115,7 @@ public final class ClusterWatch implements MigrationListener, AutoCloseable {
 
     private String name(@Nullable Member member) {
         return member == null
-                ? "nobody"
+                ? Whereabouts.NOBODY
                 : namesByAddress.getOrDefault(
                         member.getAddress().getHost() + ":"
                                 + member.getAddress().getPort(),

@@ -19,6 +19,9 @@ public record Whereabouts(
         List<Stay> migrations,
         List<Loss> losses) {
 
+    /** The owner of a partition while a client knows none. */
+    public static final String NOBODY = "nobody";
+
     /** @param place such as {@code member-2} or {@code shard-1} */
     public record Stay(int partition, String place, long from, long to) {
 
