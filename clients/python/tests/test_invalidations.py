@@ -15,7 +15,7 @@ from hazelcast.serialization.data import Data
 from test_breaker import Clock
 from test_key_formats import eventually
 from test_statement_vectors import serialized_string
-from throughline import evictor
+from throughline import evictor, invalidations
 from throughline.evictor import Evicted, Evictor
 from throughline.invalidations import Invalidations
 from throughline.overlay import Overlay
@@ -51,6 +51,12 @@ class Members:
     def evict(self, key: str) -> "CacheFuture[Any]":
         return self.evict_many("single", [key])
 
+    def evict_partition_of(self, key: str) -> "CacheFuture[Any]":
+        return self.evict_many("partition", [key[0]])
+
+    def evicts_only_keys(self, member: str) -> bool:
+        return not self.are_new
+
     def evict_many(self, member: str, keys: list[str]) -> "CacheFuture[Any]":
         self.calls.append((member, keys, CacheFuture()))
         return self.calls[-1][2]
@@ -70,11 +76,11 @@ class Told:
     def __init__(self) -> None:
         self.clock = Clock()
         self.members = Members()
-        self.overlay = Overlay(TIME_TO_LIVE, self.clock)
+        self.overlay = Overlay(TIME_TO_LIVE, self.clock, lambda key: key[0])
         self.closed = False
         self._sweeps: list[Callable[[], None]] = []
-        invalidations = Invalidations(self.members, self.overlay, self, self.clock)
-        self.of, self.of_all = invalidations.of, invalidations.of_all
+        of_map = Invalidations(self.members, self.overlay, self, self.clock)
+        self.of, self.of_all = of_map.of, of_map.of_all
 
     def start(self, sweep: Callable[[], None]) -> bool:
         self._sweeps.append(sweep)
@@ -118,7 +124,7 @@ def test_a_key_that_waits_at_its_member_goes_into_the_next_message(told: Told):
     assert answers["a1"].done() and later.done()
 
 
-def test_one_that_fails_is_sent_again_for_half_a_minute(told: Told):
+def test_one_that_fails_is_sent_again_for_half_a_minute_and_then_its_partition_is_until_it_is_answered(told: Told):
     answer = told.of("a")
     told.members.answer(FAILED)
     assert told.members.under_way == []
@@ -130,13 +136,16 @@ def test_one_that_fails_is_sent_again_for_half_a_minute(told: Told):
     told.members.answer()
     assert not answer.done()
     told.sweep_after(30)
-    assert answer.done() and told.members.under_way == []
+    assert answer.done()
+    told.members.fail(ClientOfflineError())
+    told.sweep_after(3600)
+    assert told.members.under_way == [("partition", ["a"])] and "a" in told.overlay
 
 
-def test_one_that_is_denied_is_given_up(told: Told):
+def test_one_that_is_denied_is_given_up_with_a_warning(told: Told, caplog: pytest.LogCaptureFixture):
     answer = told.of("a")
     told.members.fail(HazelcastError("[REFUSED ACCESS_DENIED] no"))
-    assert answer.done()
+    assert answer.done() and "map kv, because they deny" in caplog.text
 
 
 def test_a_new_owner_is_told_and_the_former_ones_answer_does_not_count(told: Told):
@@ -178,20 +187,57 @@ def test_an_owner_that_is_out_of_reach_gets_few_evictions_at_once_and_its_succes
     assert told.members.under_way[16:] == [("b", keys)]
 
 
-def test_closing_sends_what_waits_and_ends_all(told: Told):
+def test_closing_sends_what_waits_and_ends_all_with_a_warning(told: Told, caplog: pytest.LogCaptureFixture):
     answers = [told.of("a1"), told.of("a2")]
     told.closed = True
     told.sweep_after(0)
-    assert told.members.under_way == [("a", ["a1"]), ("a", ["a2"])]
+    assert told.members.under_way == [("a", ["a1"]), ("partition", ["a"])]
+    assert "closed before they answered" in caplog.text
     assert all(answer.done() for answer in answers) and told.of("b").done()
 
 
-def test_what_is_beyond_a_members_bound_is_left_to_its_time_to_live(told: Told):
+def test_what_is_beyond_a_members_bound_stays_in_the_overlay_until_a_later_eviction_of_its_partition(told: Told):
     told.of_all([f"a{number}" for number in range(10_000)])
     assert told.of("a beyond").done() and "a beyond" in told.overlay
     assert not told.of("b").done()
-    told.clock.seconds += TIME_TO_LIVE
-    assert "a beyond" not in told.overlay and "a0" in told.overlay
+    told.members.calls.clear()
+    told.sweep_after(0.2)
+    told.of("a later")
+    told.members.answer()
+    told.sweep_after(2 * TIME_TO_LIVE)
+    assert told.members.under_way == [("partition", ["a"])] and "a later" in told.overlay and "c" not in told.overlay
+    told.members.answer()
+    told.sweep_after(TIME_TO_LIVE)
+    assert told.members.under_way == [] and "a later" not in told.overlay and "a0" in told.overlay
+
+
+def test_a_partition_follows_its_owner_and_an_earlier_member_causes_a_warning(told: Told, caplog: pytest.LogCaptureFixture):
+    told.members.are_new = False
+    told.of("a")
+    told.members.calls.clear()
+    told.sweep_after(30)
+    told.members.moved["a"] = "b"
+    told.sweep_after(0.2)
+    told.members.answer()
+    assert not caplog.text
+    told.members.answer()
+    assert "cannot evict whole partitions" in caplog.text
+
+
+def test_closing_waits_until_members_have_dropped_the_keys_that_found_no_room(
+    open_resilient: Open, client: HazelcastClient, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+):
+    monkeypatch.setattr(invalidations, "_MOST", 1)
+    resilient, stock = open_resilient(fallback=PATIENT), client.get_map("kv")
+    keys = [fresh_key() for _ in range(300)]
+    for put in [stock.put_transient(key, "only in memory", 600) for key in keys]:
+        put.result()
+
+    resilient._operations("kv")._invalidations.of_all(keys)
+    resilient.close()
+
+    assert stock.get_all(keys).result() == {}
+    assert "may have missed" not in caplog.text
 
 
 @pytest.mark.parametrize("vector", json.loads((Path(__file__).parents[2] / "vectors" / "evictions.json").read_text(encoding="utf-8")))

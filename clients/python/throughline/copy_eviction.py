@@ -24,12 +24,15 @@ _MAP_EVICT = 0x011E00
 # As in Java's CopyEviction, this frame follows those of an ordinary evict. Members of earlier releases ignore it.
 _MARK = "throughline-copy"
 
+# As in Java's CopyEviction, this thread id asks for all copies of the key's partition.
+_WHOLE_PARTITION = -(2**63) + 1_953_000_002
 
-def drop_copy(proxy: Any, key: Data) -> Future[None]:
+
+def drop_copy(proxy: Any, key: Data, *, whole_partition: bool = False) -> Future[None]:
     """Also drops the key from the proxy's Near Cache, as Hazelcast's evict does."""
     drop_near_copy(proxy, key)
     frames = create_initial_buffer(REQUEST_HEADER_SIZE + LONG_SIZE_IN_BYTES, _MAP_EVICT)
-    FixSizedTypesCodec.encode_long(frames, REQUEST_HEADER_SIZE, thread_id())
+    FixSizedTypesCodec.encode_long(frames, REQUEST_HEADER_SIZE, _WHOLE_PARTITION if whole_partition else thread_id())
     StringCodec.encode(frames, proxy.name)
     DataCodec.encode(frames, key)
     StringCodec.encode(frames, _MARK, True)

@@ -27,6 +27,7 @@ from throughline.rows import Key
 MOST_KEYS = 1024
 
 _ATTRIBUTE = "throughline.member-evictions"
+_PARTITIONS_ATTRIBUTE = "throughline.partition-evictions"
 _REQUEST = 0x740200
 
 
@@ -53,6 +54,10 @@ class Evictor:
         drop_near_copy(self._proxy, serialized)
         return serialized, self._context.partition_service.get_partition_id(serialized)
 
+    def partition(self, key: Key) -> int:
+        partition: int = self._context.partition_service.get_partition_id(self._serialized(key))
+        return partition
+
     def owner(self, partition: int) -> UUID | None:
         owner: UUID | None = self._context.partition_service.get_partition_owner(partition)
         return owner
@@ -74,6 +79,14 @@ class Evictor:
 
     def evict(self, key: Data) -> Future[Sequence[int]]:
         return drop_copy(self._proxy, key).continue_with(lambda answer: answer.result() or [Evicted.DONE])
+
+    def evict_partition_of(self, key: Data) -> Future[None]:
+        return drop_copy(self._proxy, key, whole_partition=True)
+
+    def evicts_only_keys(self, member: UUID) -> bool:
+        """Tells whether the member is known to drop only the one key for `evict_partition_of`."""
+        known = self._context.cluster_service.get_member(member)
+        return known is not None and _PARTITIONS_ATTRIBUTE not in known.attributes
 
     def evict_many(self, member: UUID | None, keys: Sequence[Data]) -> Future[Sequence[int]]:
         """The call is bound to the member's connection, so Hazelcast neither repeats it nor sends it elsewhere."""

@@ -12,8 +12,8 @@ from throughline.admission import Admission
 from throughline.breaker import Breaker, Breakers, Work
 from throughline.client_shards import ClientShards
 from throughline.errors import RefusedError
-from throughline.invalidations import SWEEP_SECONDS
 from throughline.key_order import KeyOrder
+from throughline.invalidations import SWEEP_SECONDS, Invalidations, finish_evictions
 from throughline.lane import Lane, connections_for_writes
 from throughline.operation import Operation, Verb
 from throughline.overlay import Overlay
@@ -79,6 +79,7 @@ class Fallbacks:
         self.order = KeyOrder()
         self.waiting_writes = WaitingWrites(settings.write_queue_limit)
         self.admission = Admission(settings.queue_limit)
+        self.invalidations: List[Invalidations] = []
         self.timings = Timings()
         self._process = os.getpid()
         self._closed = False
@@ -126,6 +127,7 @@ class Fallbacks:
         self.timeouts.close()
         self.patience_with_members.close()
         self.placement.close_lanes()
+        finish_evictions(self.invalidations)
         self.sweeps.close()
         self.rights.close()
         self.placement.close()

@@ -208,9 +208,11 @@ class ResilientGrid:
         """Ends what is under way at the shards, then closes every connection."""
         self._fallbacks.finish_waiting_calls()
         self._reports.close()
-        if self._owns_client:
-            self._client.shutdown()
-        self._fallbacks.close()
+        try:
+            self._fallbacks.close()  # The last evictions need the client.
+        finally:
+            if self._owns_client:
+                self._client.shutdown()
         withdraw, self._withdraw_metrics = self._withdraw_metrics, lambda: None
         withdraw()
 

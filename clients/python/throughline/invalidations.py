@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import logging
+import math
 import threading
 import time
 from collections.abc import Callable, Collection, Sequence
@@ -18,6 +18,7 @@ from hazelcast.serialization.data import Data
 from throughline.evictor import MOST_KEYS, Evicted, Evictor
 from throughline.member_answer import MemberAnswer
 from throughline.overlay import Overlay
+from throughline.partition_evictions import DENIED, PartitionEvictions
 from throughline.rows import Key
 from throughline.timeouts import Timeouts
 
@@ -26,7 +27,7 @@ SWEEP_SECONDS = 0.2
 # The first failure is usually a migration, which is over by the next sweep.
 _LATER_PAUSES_SECONDS = 1.0
 
-# By then a silent owner has been dropped, and what it held has expired.
+# By then a silent owner has been dropped. The key's whole partition is evicted instead.
 _PATIENCE_SECONDS = 30.0
 
 # For each member, so that a frozen one does not use up the others' share.
@@ -35,7 +36,8 @@ _MOST = 10_000
 # An owner that is out of reach is usually gone. Its evictions then hang or fail, and each error takes a millisecond to decode.
 _MOST_OUT_OF_REACH = 16
 
-_log = logging.getLogger("throughline")
+# For how long a client that closes waits for members that answer nothing, first for keys and then for partitions.
+_SILENCE_SECONDS = 2.0
 
 
 @dataclass(eq=False)
@@ -92,7 +94,7 @@ class Invalidations:
 
     Each member has one message under way, and the keys that come meanwhile share the next. An eviction that fails is sent again
     for a while. Its key stays in the overlay until the owner has answered, because what the owner had under way may still put the
-    older value into memory. A key beyond the bound is left to its time to live.
+    older value into memory. A query cache never expires, so an eviction that cannot be kept passes to `PartitionEvictions`.
 
     Without a member nothing is sent, because each call would wait in Hazelcast for two minutes and be retried every second.
     """
@@ -104,10 +106,18 @@ class Invalidations:
         self._clock = clock
         self._lock = threading.Lock()
         self._members: dict[UUID | None, _Member] = {}
+        self._partitions = PartitionEvictions(evictor, overlay, clock)
         self._sweep_is_due = False
 
+    @property
+    def awaited(self) -> int:
+        """How many answers may still come. Without a member, none can."""
+        with self._lock:
+            unanswered = len(self._partitions) + sum(len(member.open) for member in self._members.values())
+        return unanswered if self._evictor.is_connected else 0
+
     def of(self, key: Key) -> Future[None]:
-        """From now on this client reads the key from its shard. Ends when the cache has been told, or never could be."""
+        """From now on this client reads the key from its shard. Ends when the cache has been told, or will be told only of the partition."""
         return self.of_all([key])[key]
 
     def of_all(self, keys: Collection[Key]) -> dict[Key, Future[None]]:
@@ -130,7 +140,7 @@ class Invalidations:
             return waiting[-1].told
         eviction = _Eviction(key, serialized, partition, until)
         if len(member.open) >= _MOST:
-            self._overlay.add(key)
+            self._partitions.add(serialized, partition)
             eviction.told.set_result(None)
         else:
             self._overlay.evict_sent(key)
@@ -172,8 +182,11 @@ class Invalidations:
         error = answer.exception()
         if error is None:
             self._settle(call, answer.result())
+        elif MemberAnswer.of(error).is_denial:
+            self._partitions.report_loss(DENIED)
+            self._settle(call, [Evicted.DONE] * len(call.keys))
         else:
-            self._settle(call, [Evicted.DONE] * len(call.keys) if MemberAnswer.of(error).is_denial else [])
+            self._settle(call, [])
 
     def _settle(self, call: _Call, outcomes: Sequence[int]) -> None:
         """A key without an outcome has failed. If all have, the sweep sends the next call, because a call can fail at once."""
@@ -202,11 +215,13 @@ class Invalidations:
 
     def _plan_sweep(self) -> None:
         with self._lock:
-            if self._sweep_is_due or not self._members:
+            if self._sweep_is_due or not (self._members or self._partitions):
                 return
             self._sweep_is_due = True
         if not self._sweeps.start(self._sweep):
-            self._close()
+            self.pass_all_to_partitions()
+            self._partitions.close()
+            self._sweep_is_due = False
 
     def _sweep(self) -> None:
         """Also moves keys that are under way, because a call to a frozen member hangs until this client drops the connection."""
@@ -219,33 +234,46 @@ class Invalidations:
                     owner = self._evictor.owner(eviction.partition)
                     if now >= eviction.until:
                         member.remove(eviction)
+                        self._partitions.add(eviction.serialized, eviction.partition)
                         overdue.append(eviction)
                     elif owner != member.id or (isinstance(state, float) and now >= state):
                         member.remove(eviction)
                         self._member(owner).make_ready(eviction)
             self._members = {id: member for id, member in self._members.items() if member.open or member.shared_call}
             calls = self._next_calls(list(self._members.values()))
-        if overdue:
-            _log.debug("no member has taken the eviction of %d keys of %s", len(overdue), self._evictor.name)
         self._send(calls)
+        self._partitions.send()
         self._end(overdue)
         self._plan_sweep()
 
-    def _close(self) -> None:
-        """Sends what has waited for its turn, and waits for no answer."""
+    def pass_all_to_partitions(self) -> None:
+        """A frozen member gets only one message of keys, but it finds the calls for all its partitions when it resumes."""
         with self._lock:
-            members, self._members, self._sweep_is_due = list(self._members.values()), {}, False
-            for member in members:
-                member.shared_call = None
-            calls = self._next_calls(members)
-            ended = [eviction for member in members for eviction in member.open]
-            for member in members:
+            ended = [eviction for member in self._members.values() for eviction in member.open]
+            for eviction in ended:
+                self._partitions.add(eviction.serialized, eviction.partition)
+            for member in self._members.values():
                 member.open.clear()
                 member.ready.clear()
-        self._send(calls)
         self._end(ended)
 
     def _end(self, evictions: list[_Eviction]) -> None:
         for eviction in evictions:
             self._overlay.evict_answered(eviction.key)
             eviction.told.set_result(None)
+
+
+def finish_evictions(maps: Collection[Invalidations]) -> None:
+    """Waits for as long as members answer. The sweeps must still run, and they report what is left when they are closed."""
+    _wait_while_answered(maps)
+    for each in maps:
+        each.pass_all_to_partitions()
+    _wait_while_answered(maps)
+
+
+def _wait_while_answered(maps: Collection[Invalidations]) -> None:
+    fewest, end = math.inf, math.inf
+    while (awaited := sum(each.awaited for each in maps)) and time.monotonic() < end:
+        if awaited < fewest:
+            fewest, end = awaited, time.monotonic() + _SILENCE_SECONDS
+        time.sleep(0.01)

@@ -63,10 +63,11 @@ class MapOperations(Generic[V]):
         self._conversions = Conversions(settings, serialization)
         self._stored = StoredValues(self._conversions, serialization, lambda: fallbacks.shards.values())
         self._cache = Cache(proxy, self._conversions, NearCopies.of(proxy, fallbacks.settings.overlay))
-        self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic)
+        self._overlay = Overlay(fallbacks.settings.overlay, time.monotonic, self._cache.evictor.partition)
         fallbacks.overlays.append(self._overlay)
         self.timings = fallbacks.timings
         self._invalidations = Invalidations(self._cache.evictor, self._overlay, fallbacks.sweeps)
+        fallbacks.invalidations.append(self._invalidations)
         self._queues = WriteQueues(fallbacks.placement, settings, self._invalidations)
         self._members = ThroughMembers(self._cache, self._conversions, self._invalidations, fallbacks.patience_with_members)
         self._calls = OrderedCalls(fallbacks, settings, serialization)

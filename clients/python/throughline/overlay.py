@@ -1,5 +1,6 @@
 """The keys that this client reads from their shard for a while, because the cache may hold what was before."""
 
+import math
 import threading
 from collections import OrderedDict
 from typing import Callable, Dict, Optional
@@ -14,7 +15,7 @@ class Overlay:
     until then a member may load or keep what was before. While an evict has no answer, its key stays.
     """
 
-    def __init__(self, seconds: float, clock: Callable[[], float]):
+    def __init__(self, seconds: float, clock: Callable[[], float], partition_of: Callable[[Key], int]):
         self._seconds = seconds
         self._clock = clock
         self._lock = threading.Lock()
@@ -22,10 +23,17 @@ class Overlay:
         self._until: OrderedDict[Key, float] = OrderedDict()
         self._evicts: Dict[Key, int] = {}
         self._reread: OrderedDict[Key, float] = OrderedDict()
+        self._partition_of = partition_of
+        # The partitions of which all keys are here, and until when the last of them is.
+        self._partitions: Dict[int, float] = {}
+        self._partitions_until = 0.0
 
     def __contains__(self, key: Key) -> bool:
         with self._lock:
-            return key in self._evicts or self._until.get(key, 0.0) > self._clock()
+            now = self._clock()
+            if key in self._evicts or self._until.get(key, 0.0) > now:
+                return True
+            return self._partitions_until > now and self._partitions.get(self._partition_of(key), 0.0) > now
 
     def __len__(self) -> int:
         with self._lock:
@@ -53,6 +61,16 @@ class Overlay:
             if left:
                 self._evicts[key] = left
             self._add(key)
+
+    def hold_partition(self, partition: int) -> None:
+        with self._lock:
+            self._partitions[partition] = self._partitions_until = math.inf
+
+    def release_partition(self, partition: int) -> None:
+        """Its keys stay for one more time to live."""
+        with self._lock:
+            self._partitions[partition] = self._clock() + self._seconds
+            self._partitions_until = max(self._partitions.values())
 
     def read_again(self, key: Key) -> None:
         """Notes a read that does not prolong the key's stay. The cache may be behind it for one more time to live."""
