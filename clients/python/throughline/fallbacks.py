@@ -12,8 +12,8 @@ from throughline.admission import Admission
 from throughline.breaker import Breaker, Breakers, Work
 from throughline.client_shards import ClientShards
 from throughline.errors import RefusedError
-from throughline.key_order import KeyOrder
 from throughline.invalidations import SWEEP_SECONDS, Invalidations, finish_evictions
+from throughline.key_order import KeyOrder
 from throughline.lane import Lane, connections_for_writes
 from throughline.operation import Operation, Verb
 from throughline.overlay import Overlay

@@ -8,8 +8,10 @@ import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import com.hazelcast.map.QueryCache;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
+import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.sequence.CallIdSequence;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +60,8 @@ class MemberEvictionsTest {
             """;
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    private final Overlay overlay = new Overlay(Duration.ofMillis(1));
+    private final Overlay overlay = new Overlay(Duration.ofMillis(1), this::partitionOf);
+    private final List<String> lost = new CopyOnWriteArrayList<>();
 
     private GridDatabase database;
     private EmbeddedGrid grid;
@@ -110,7 +114,11 @@ class MemberEvictionsTest {
     }
 
     private Invalidations invalidationsOf(HazelcastInstance hazelcast) {
-        return new Invalidations(Evictor.of(hazelcast), overlay, timer);
+        return new Invalidations(Evictor.of(hazelcast), overlay, timer, (map, reason) -> lost.add(map + ": " + reason));
+    }
+
+    private int partitionOf(Object key) {
+        return owner.getPartitionService().getPartition(key).getPartitionId();
     }
 
     private static UUID idOf(HazelcastInstance member) {
@@ -270,7 +278,9 @@ class MemberEvictionsTest {
 
     @Test
     void a_frozen_member_gets_one_message_and_a_bounded_backlog_and_costs_the_others_nothing() {
-        List<String> keys = newKeysOf(owner, Invalidations.MOST + 100);
+        List<String> keys = newKeysOf(owner, Invalidations.MOST + 1);
+        String beyond = keys.get(Invalidations.MOST);
+        grid.kv().set(beyond, "old", 1, TimeUnit.HOURS);
         List<String> ofOther = newKeysOf(other, 2_000);
         grid.kv().set(ofOther.get(0), "its backup will be frozen", 1, TimeUnit.HOURS);
         long before = messagesOf(client);
@@ -285,12 +295,107 @@ class MemberEvictionsTest {
                     .isSameAs(told.get(Invalidations.MOST - 1));
             assertThat(messagesOf(client) - before).isLessThan(10);
             awaitAll(evict(ofOther));
+            assertThat(overlay.has("kv", beyond)).isTrue();
             before = messagesOf(client);
         } finally {
             resumed.complete(null);
         }
         awaitAll(told);
         assertThat(messagesOf(client) - before).isLessThan(keys.size() / 50);
+        await().atMost(Duration.ofMinutes(1)).until(() -> !overlay.has("kv", beyond));
+        assertNoCopyOf(beyond);
+    }
+
+    @Test
+    void a_partitions_eviction_drops_locked_copies_and_those_that_only_backups_hold_whoever_sends_it() {
+        for (HazelcastInstance sender : List.of(client, other)) {
+            String named = newKey();
+            List<String> keys = Stream.generate(() -> UUID.randomUUID().toString())
+                    .filter(key -> partitionOf(key) == partitionOf(named))
+                    .limit(2)
+                    .toList();
+            keys.forEach(key -> grid.kv().set(key, "row", 1, TimeUnit.HOURS));
+            Partitions.expire(owner, keys.get(0));
+            List<String> locked = List.of(named, keys.get(1));
+            locked.forEach(grid.kv()::lock);
+
+            Evictor.of(sender).evictPartitionOf("kv", named).join();
+
+            keys.forEach(this::assertNoCopyOf);
+            locked.forEach(grid.kv()::unlock);
+            assertThat(keys).allMatch(key -> "row".equals(grid.kv().get(key)));
+            assertThat(Evictor.of(sender).evictsOnlyKeys(idOf(owner))).isFalse();
+        }
+    }
+
+    @Test
+    void a_query_cache_learns_of_the_rows_whose_evictions_found_no_room() {
+        IMap<String, String> plain = client.getMap("plain");
+        List<String> keys = Stream.generate(this::newKey).limit(40).toList();
+        keys.forEach(key -> plain.set(key, "before the load"));
+        QueryCache<String, String> cache = plain.getQueryCache("loaded", Predicates.like("this", "% the load"), true);
+        database.execute(SHARD, "UPDATE plain.entries SET value = 'after the load' WHERE value = 'before the load'");
+        database.execute(SHARD, "DELETE FROM plain.entries WHERE key = '" + keys.get(0) + "'");
+        List<String> backlog = newKeysOf(owner, Invalidations.MOST);
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        List<CompletableFuture<Void>> told;
+        try {
+            freezeOwnerUntil(resumed);
+            told = evict(backlog);
+            keys.forEach(key -> assertThat(invalidations.of("plain", key)).isDone());
+        } finally {
+            resumed.complete(null);
+        }
+        awaitAll(told);
+
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(cache.values()).hasSize(39).containsOnly("after the load"));
+        cache.destroy();
+    }
+
+    /** As in a client that is being closed, the timer runs nothing. */
+    private Invalidations closing() {
+        ScheduledExecutorService stopped = Executors.newSingleThreadScheduledExecutor();
+        stopped.shutdown();
+        lost.clear();
+        return new Invalidations(
+                Evictor.of(client),
+                new Overlay(Duration.ofMillis(1), this::partitionOf),
+                stopped,
+                (map, reason) -> lost.add(map + ": " + reason));
+    }
+
+    @Test
+    void closing_waits_for_a_backlog_of_several_messages() {
+        List<String> keys = newKeysOf(owner, 3_000);
+        grid.kv().set(keys.get(2_999), "old", 1, TimeUnit.HOURS);
+        Invalidations closing = closing();
+        keys.forEach(key -> assertThat(closing.of("kv", key)).isNotDone());
+
+        closing.close();
+
+        assertNoCopyOf(keys.get(2_999));
+        assertThat(lost).isEmpty();
+    }
+
+    @Test
+    void closing_reports_a_frozen_member_and_leaves_it_the_partitions_to_evict() {
+        List<String> keys = newKeysOf(owner, 3_000);
+        String last = keys.get(2_999);
+        grid.kv().set(last, "old", 1, TimeUnit.HOURS);
+        Invalidations closing = closing();
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        try {
+            freezeOwnerUntil(resumed);
+            keys.forEach(key -> assertThat(closing.of("kv", key)).isNotDone());
+            closing.close();
+        } finally {
+            resumed.complete(null);
+        }
+
+        assertThat(lost).containsOnly("kv: " + LostEvictions.CLOSED);
+        awaitAll(evict(keys.subList(0, 2_999))); // These follow the calls for the partitions.
+        assertNoCopyOf(last);
     }
 
     private void freezeOwnerUntil(CompletableFuture<Void> resumed) {
@@ -333,7 +438,8 @@ class MemberEvictionsTest {
     @Test
     void a_client_without_any_member_keeps_its_keys_in_the_overlay_and_calls_nobody() {
         HazelcastInstance cutOff = newClient();
-        Invalidations waiting = invalidationsOf(cutOff);
+        Overlay own = new Overlay(Duration.ofMillis(1), this::partitionOf);
+        Invalidations waiting = new Invalidations(Evictor.of(cutOff), own, timer, (map, reason) -> {});
         CallIdSequence calls = callsOf(cutOff);
         cutOff.shutdown();
         long before = calls.getLastCallId();
@@ -344,7 +450,7 @@ class MemberEvictionsTest {
         assertThat(timer.submit(calls::getLastCallId))
                 .succeedsWithin(Duration.ofSeconds(20))
                 .isEqualTo(before);
-        assertThat(keys).allMatch(key -> overlay.has("kv", key));
+        assertThat(keys).allMatch(key -> own.has("kv", key));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The evictions that one member has not answered. Each of them waits, has been sent, or pauses after a failure. Not thread-safe. */
 final class EvictionQueue {
 
-    /** By then a silent owner has been dropped, and what it held has expired. */
+    /** By then a silent owner has been dropped. The key's whole partition is evicted instead. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     record MapKey(String map, Object key) {}

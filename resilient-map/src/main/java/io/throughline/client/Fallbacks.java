@@ -58,8 +58,9 @@ final class Fallbacks implements AutoCloseable {
         // A stock client's writes would wait at the member, so the same number may wait here.
         this.order = new KeyOrder(shards.config().write().queueLimit(), config.cacheTimeout(), turns);
         this.breakers = new MemberBreakers(hazelcast);
-        this.overlay = new Overlay(config.overlay());
-        this.invalidations = new Invalidations(Evictor.of(hazelcast), overlay, timer);
+        Evictor evictor = Evictor.of(hazelcast);
+        this.overlay = new Overlay(config.overlay(), evictor::partitionOf);
+        this.invalidations = new Invalidations(evictor, overlay, timer, LostEvictions.toLog());
         this.meters = new ClientMeters(registry);
         meters.gauges(breakers, overlay);
         shards.onShards(names -> meters.showLanes(names.stream().map(lanes::of).toList(), shards));
@@ -203,6 +204,7 @@ final class Fallbacks implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         shards.finishWrites();
+        invalidations.close();
         lanes.close();
         blockingCalls.shutdown();
         deserializers.shutdown();

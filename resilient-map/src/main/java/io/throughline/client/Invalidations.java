@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * partitions to their new owners. So no key has a timer or, while no member can be reached, an invocation.
  *
  * <p><b>Invariant.</b> A write joins only an eviction that will be sent after it. One that has been sent may have run before the write.
+ * A query cache never expires, so no eviction is just dropped: it is answered, passed to {@link PartitionEvictions}, or reported as lost.
  *
  * <p>Thread-safe. Nothing is sent or completed while the lock is held.
  */
 final class Invalidations {
 
-    /** The most unanswered evictions of one member. A further key is left to its time to live. */
+    /** The most unanswered evictions of one member. For a further key, its whole partition is evicted. */
     static final int MOST = 10_000;
 
     /** The most calls under way to a member that takes single evictions. Each of them can wait for a stalled backup. */
@@ -46,6 +47,11 @@ final class Invalidations {
     /** After its first failure, an eviction waits only for the next sweep. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** For how long {@link #close} waits for members that answer nothing, first for keys and then for partitions. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final PartitionEvictions partitions;
+    private final LostEvictions lost;
     private final Evictor evictor;
     private final Overlay overlay;
     private final ScheduledExecutorService timer;
@@ -55,25 +61,26 @@ final class Invalidations {
 
     private boolean sendingIsDue;
     private boolean sweepIsDue;
+    private volatile boolean closed;
 
-    Invalidations(Evictor evictor, Overlay overlay, ScheduledExecutorService timer) {
+    Invalidations(Evictor evictor, Overlay overlay, ScheduledExecutorService timer, LostEvictions lost) {
+        this.partitions = new PartitionEvictions(evictor, overlay, lost);
+        this.lost = lost;
         this.evictor = evictor;
         this.overlay = overlay;
         this.timer = timer;
     }
 
     /**
-     * From now on this client reads the key from its shard. The result completes when the cache has been told, or never could be. Callers
-     * may share it, so they must not complete or cancel it.
+     * From now on this client reads the key from its shard. The result completes when the cache has been told, or will be told
+     * only of the partition. Callers may share it, so they must not complete or cancel it.
      */
     CompletableFuture<Void> of(String map, Object key) {
         int partition = dropNearCopyAndLocate(map, key);
         CompletableFuture<Void> told = enqueue(new MapKey(map, key), partition);
-        if (told == null) {
-            overlay.add(map, key);
-            return CompletableFuture.completedFuture(null);
+        if (closed) {
+            lost.report(map, LostEvictions.CLOSED);
         }
-        sendIfClosed();
         return told;
     }
 
@@ -87,8 +94,7 @@ final class Invalidations {
         }
     }
 
-    /** Returns null if the eviction will not be sent. */
-    private synchronized @Nullable CompletableFuture<Void> enqueue(MapKey key, int partition) {
+    private synchronized CompletableFuture<Void> enqueue(MapKey key, int partition) {
         long now = System.nanoTime();
         UUID owner = evictor.ownerOf(partition);
         EvictionQueue queue = queueOf(owner);
@@ -97,7 +103,8 @@ final class Invalidations {
             return earlier.told;
         }
         if (earlier == null && queue.size() >= MOST) {
-            return null;
+            partitions.add(key.map(), key.key(), partition);
+            return CompletableFuture.completedFuture(null);
         }
         Eviction eviction = new Eviction(key, partition, now);
         overlay.evictionBegins(key.map(), key.key());
@@ -113,7 +120,7 @@ final class Invalidations {
 
     /** Evicts one key at once, for a call that must not ask the cache before that. It is not sent again. */
     CompletableFuture<?> evict(String map, Object key) {
-        return call(() -> evictor.evict(map, key));
+        return Stages.started(() -> evictor.evict(map, key));
     }
 
     private EvictionQueue queueOf(@Nullable UUID owner) {
@@ -158,23 +165,28 @@ final class Invalidations {
         List<Object> keys =
                 evictions.stream().map(eviction -> eviction.key.key()).toList();
         Stages.whenDone(
-                call(() -> evictor.evictAll(owner, map, keys)),
+                Stages.started(() -> evictor.evictAll(owner, map, keys)),
                 (outcomes, failure) -> answered(
                         queue,
                         Way.TOGETHER,
                         evictions,
-                        failure == null ? outcomes : Collections.nCopies(keys.size(), outcomeOf(failure))));
+                        failure == null ? outcomes : Collections.nCopies(keys.size(), outcomeOf(map, failure))));
     }
 
     private void sendAlone(EvictionQueue queue, Eviction eviction) {
         Stages.whenDone(
                 evict(eviction.key.map(), eviction.key.key()),
-                (evicted, failure) -> answered(queue, Way.SINGLY, List.of(eviction), List.of(outcomeOf(failure))));
+                (evicted, failure) -> answered(
+                        queue, Way.SINGLY, List.of(eviction), List.of(outcomeOf(eviction.key.map(), failure))));
     }
 
     /** A denial would be repeated, so it ends the eviction. */
-    private static EvictionOutcome outcomeOf(@Nullable Throwable failure) {
-        return failure == null || MemberAnswer.of(failure).isDenial() ? EvictionOutcome.DONE : EvictionOutcome.FAILED;
+    private EvictionOutcome outcomeOf(String map, @Nullable Throwable failure) {
+        if (failure != null && MemberAnswer.of(failure).isDenial()) {
+            lost.report(map, LostEvictions.DENIED);
+            return EvictionOutcome.DONE;
+        }
+        return failure == null ? EvictionOutcome.DONE : EvictionOutcome.FAILED;
     }
 
     private void answered(EvictionQueue queue, Way way, List<Eviction> evictions, List<EvictionOutcome> outcomes) {
@@ -202,15 +214,46 @@ final class Invalidations {
             }
         }
         end(done);
-        if (way == Way.TOGETHER) {
-            sendIfClosed();
+    }
+
+    /** Waits for as long as members answer, and reports what is left. The timer has been shut down, so the caller's thread sweeps. */
+    void close() {
+        sweepWhileAnswered();
+        List<Eviction> left = new ArrayList<>();
+        synchronized (this) {
+            closed = true;
+            queues.values().forEach(queue -> left.addAll(queue.remove(eviction -> true, System.nanoTime())));
+            left.forEach(this::passToPartition);
+        }
+        end(left);
+        sweepWhileAnswered();
+        partitions.close();
+    }
+
+    private void sweepWhileAnswered() {
+        int fewest = Integer.MAX_VALUE;
+        long end = 0;
+        for (int open = unanswered(); open > 0 && evictor.wayTo(null) != Way.NONE; open = unanswered()) {
+            sweep();
+            if (open < fewest) {
+                fewest = open;
+                end = System.nanoTime() + SILENCE_NANOS;
+            }
+            if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            LockSupport.parkNanos(Timeouts.SWEEP.toNanos());
         }
     }
 
-    /** The direct writes that end while this client is being closed are evicted too, but there is no timer for them any more. */
-    private void sendIfClosed() {
-        if (timer.isShutdown()) {
-            sendWaiting();
+    private synchronized int unanswered() {
+        return partitions.size()
+                + queues.values().stream().mapToInt(EvictionQueue::size).sum();
+    }
+
+    private void passToPartition(Eviction eviction) {
+        if (!eviction.told.isDone()) {
+            partitions.add(eviction.key.map(), eviction.key.key(), eviction.partition);
         }
     }
 
@@ -224,13 +267,14 @@ final class Invalidations {
         synchronized (this) {
             long now = System.nanoTime();
             queues.values().removeIf(EvictionQueue::isIdle);
-            sweepIsDue = !queues.isEmpty() && later(BETWEEN_SWEEPS, this::sweep);
+            sweepIsDue = (!queues.isEmpty() || partitions.size() > 0) && later(BETWEEN_SWEEPS, this::sweep);
             List<Eviction> removed = new ArrayList<>();
             queues.forEach((owner, queue) -> removed.addAll(
                     queue.remove(eviction -> eviction.isOver(now) || !Objects.equals(owner, ownerOf(eviction)), now)));
             for (Eviction eviction : removed) {
                 EvictionQueue queue = queueOf(ownerOf(eviction));
                 if (eviction.isOver(now) || queue.size() >= MOST) {
+                    passToPartition(eviction);
                     givenUp.add(eviction);
                 } else {
                     queue.add(eviction);
@@ -239,6 +283,7 @@ final class Invalidations {
         }
         end(givenUp);
         sendWaiting();
+        partitions.send();
     }
 
     private @Nullable UUID ownerOf(Eviction eviction) {
@@ -256,14 +301,6 @@ final class Invalidations {
             return true;
         } catch (RejectedExecutionException closed) {
             return false;
-        }
-    }
-
-    private static <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> send) {
-        try {
-            return send.get();
-        } catch (RuntimeException notSent) {
-            return CompletableFuture.failedFuture(notSent);
         }
     }
 }

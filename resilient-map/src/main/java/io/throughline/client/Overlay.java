@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,9 @@ final class Overlay {
 
     private record MapKey(String map, Object key) {}
 
+    /** Stands in a {@link MapKey} for all keys of a partition. */
+    private record Partition(int id) {}
+
     private final Cache<MapKey, Boolean> recent;
 
     /** The keys that were read while they were here. Each read has a token of its own. */
@@ -23,7 +28,16 @@ final class Overlay {
 
     private final ConcurrentMap<MapKey, Integer> evicting = new ConcurrentHashMap<>();
 
-    Overlay(Duration timeToLive) {
+    private final Duration timeToLive;
+    private final ToIntFunction<Object> partitionOf;
+
+    // These two spare a read the serialization of its key while no whole partition is here.
+    private final AtomicInteger evictingPartitions = new AtomicInteger();
+    private volatile long partitionsEndNanos = System.nanoTime();
+
+    Overlay(Duration timeToLive, ToIntFunction<Object> partitionOf) {
+        this.timeToLive = timeToLive;
+        this.partitionOf = partitionOf;
         this.recent = Caffeine.newBuilder()
                 .expireAfterWrite(timeToLive)
                 .executor(Runnable::run)
@@ -62,8 +76,34 @@ final class Overlay {
         evicting.computeIfPresent(new MapKey(map, key), (entry, count) -> count == 1 ? null : count - 1);
     }
 
+    /** As {@link #evictionBegins}, for all keys of a partition. */
+    void partitionEvictionBegins(String map, int partition) {
+        evictingPartitions.incrementAndGet();
+        evictionBegins(map, new Partition(partition));
+    }
+
+    void partitionEvictionEnds(String map, int partition) {
+        evictionEnds(map, new Partition(partition));
+        partitionsEndNanos = System.nanoTime() + timeToLive.toNanos();
+        evictingPartitions.decrementAndGet();
+    }
+
     boolean has(String map, Object key) {
-        MapKey entry = new MapKey(map, key);
+        return has(new MapKey(map, key)) || hasPartitionOf(map, key);
+    }
+
+    private boolean hasPartitionOf(String map, Object key) {
+        if (evictingPartitions.get() == 0 && System.nanoTime() - partitionsEndNanos >= 0) {
+            return false;
+        }
+        try {
+            return has(new MapKey(map, new Partition(partitionOf.applyAsInt(key))));
+        } catch (RuntimeException shutDown) {
+            return true; // Without Hazelcast, only the shard can answer.
+        }
+    }
+
+    private boolean has(MapKey entry) {
         return evicting.containsKey(entry) || recent.getIfPresent(entry) != null;
     }
 

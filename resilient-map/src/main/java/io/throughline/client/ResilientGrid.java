@@ -111,7 +111,8 @@ public final class ResilientGrid implements AutoCloseable {
 
     /**
      * Lets in no more, waits for the outcome of what is under way, then closes the connections; leaves the Hazelcast instance
-     * alone. Takes as long as {@code fallback.direct-timeout} where a shard doesn't answer. Idempotent.
+     * alone. Takes as long as {@code fallback.direct-timeout} where a shard doesn't answer. It also waits until the members have
+     * heard of all direct writes, and logs a warning if they stay silent for four seconds. Idempotent.
      */
     @Override
     public void close() {

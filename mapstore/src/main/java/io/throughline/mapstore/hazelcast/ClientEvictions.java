@@ -33,7 +33,9 @@ record ClientEvictions(Node node) implements ClientMessages.Link {
             if (!CopyEviction.isMarked(clientMessage) && !endpoint.getLabels().contains(RawEntries.MEMORY_LABEL)) {
                 return super.prepareOperation();
             }
-            return CopyEviction.operation(parameters.name, parameters.key);
+            return parameters.threadId == CopyEviction.WHOLE_PARTITION
+                    ? CopyEviction.operationOnPartition(parameters.name, parameters.key)
+                    : CopyEviction.operation(parameters.name, parameters.key);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.PatchStatus.Kind;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.EvictionMessage;
 import io.throughline.mapstore.hazelcast.access.ReadMessage;
 import io.throughline.mapstore.writer.GridMembers;
@@ -46,6 +47,9 @@ public final class PatchAttributes {
         }
         if (!attributes.containsKey(PREFIX + Patch.MEMBER_EVICTIONS.key())) {
             attributes.put(EvictionMessage.ATTRIBUTE, "1");
+        }
+        if (!attributes.containsKey(PREFIX + Patch.TIME_TO_LIVE.key())) {
+            attributes.put(CopyEviction.PARTITIONS_ATTRIBUTE, "1"); // That patch installs our record stores.
         }
         return attributes;
     }

@@ -6,6 +6,7 @@ import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.internal.nearcache.NearCache;
 import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.impl.MapService;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.io.IOException;
@@ -20,10 +21,25 @@ record ClientEvictor(HazelcastClientInstanceImpl client) implements Evictor {
 
     @Override
     public CompletableFuture<?> evict(String map, Object key) {
+        return evict(map, key, ThreadUtil.getThreadId());
+    }
+
+    @Override
+    public CompletableFuture<?> evictPartitionOf(String map, Object key) {
+        return evict(map, key, CopyEviction.WHOLE_PARTITION);
+    }
+
+    @Override
+    public boolean evictsOnlyKeys(UUID owner) {
+        Member member = client.getClientClusterService().getMember(owner);
+        return member != null && member.getAttribute(CopyEviction.PARTITIONS_ATTRIBUTE) == null;
+    }
+
+    private CompletableFuture<?> evict(String map, Object key, long threadId) {
         Data data = serialized(key);
         int partition = client.getClientPartitionService().getPartitionId(data);
         dropNearCopy(map, key);
-        return new ClientInvocation(client, CopyEviction.request(map, data), map, partition).invoke();
+        return new ClientInvocation(client, CopyEviction.request(map, data, threadId), map, partition).invoke();
     }
 
     /** An invocation that is bound to a connection fails with it, and is not sent to another member. */

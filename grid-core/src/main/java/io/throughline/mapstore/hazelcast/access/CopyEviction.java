@@ -3,7 +3,6 @@ package io.throughline.mapstore.hazelcast.access;
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.MapEvictCodec;
 import com.hazelcast.internal.serialization.Data;
-import com.hazelcast.internal.util.ThreadUtil;
 import com.hazelcast.map.impl.operation.EvictOperation;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -23,6 +22,12 @@ public final class CopyEviction {
      */
     public static final long THREAD_ID = Long.MIN_VALUE + 1_953_000_001;
 
+    /** With this thread id, an eviction passes locks too, and drops all copies of its key's partition. */
+    public static final long WHOLE_PARTITION = THREAD_ID + 1;
+
+    /** A member without this attribute takes {@link #WHOLE_PARTITION} for a thread, and drops only the key. */
+    public static final String PARTITIONS_ATTRIBUTE = "throughline.partition-evictions";
+
     private CopyEviction() {}
 
     /** Returns the operation with which a member drops a copy, even if its key is locked. */
@@ -32,8 +37,18 @@ public final class CopyEviction {
         return eviction;
     }
 
-    static ClientMessage request(String map, Data key) {
-        return MapEvictCodec.encodeRequest(map, key, ThreadUtil.getThreadId()).add(new ClientMessage.Frame(MARK));
+    public static EvictOperation operationOnPartition(String map, Data anyKey) {
+        EvictOperation eviction = operation(map, anyKey);
+        eviction.setThreadId(WHOLE_PARTITION);
+        return eviction;
+    }
+
+    public static boolean passesLocks(long threadId) {
+        return threadId == THREAD_ID || threadId == WHOLE_PARTITION;
+    }
+
+    static ClientMessage request(String map, Data key, long threadId) {
+        return MapEvictCodec.encodeRequest(map, key, threadId).add(new ClientMessage.Frame(MARK));
     }
 
     /** Tells whether an evict request has the mark, which follows the map's name and the key. */

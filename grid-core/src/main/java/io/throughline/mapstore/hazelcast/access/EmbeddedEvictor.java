@@ -1,8 +1,10 @@
 package io.throughline.mapstore.hazelcast.access;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
+import com.hazelcast.map.impl.operation.EvictOperation;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.internal.EvictionOutcome;
 import java.util.List;
@@ -15,9 +17,23 @@ record EmbeddedEvictor(NodeEngineImpl engine) implements Evictor {
 
     @Override
     public CompletableFuture<?> evict(String map, Object key) {
-        Data data = engine.getSerializationService().toData(key);
+        return invoke(CopyEviction.operation(map, engine.toData(key)));
+    }
+
+    @Override
+    public CompletableFuture<?> evictPartitionOf(String map, Object key) {
+        return invoke(CopyEviction.operationOnPartition(map, engine.toData(key)));
+    }
+
+    @Override
+    public boolean evictsOnlyKeys(UUID owner) {
+        Member member = engine.getClusterService().getMember(owner);
+        return member != null && member.getAttribute(CopyEviction.PARTITIONS_ATTRIBUTE) == null;
+    }
+
+    private CompletableFuture<?> invoke(EvictOperation eviction) {
         return engine.getOperationService()
-                .createInvocationBuilder(MapService.SERVICE_NAME, CopyEviction.operation(map, data), partitionOf(data))
+                .createInvocationBuilder(MapService.SERVICE_NAME, eviction, partitionOf(eviction.getKey()))
                 .invoke()
                 .toCompletableFuture();
     }

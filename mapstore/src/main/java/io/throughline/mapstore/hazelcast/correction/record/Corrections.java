@@ -72,6 +72,9 @@ final class Corrections {
 
     private static @Nullable Route routeOf(State state) {
         MapOperation operation = state.getOperation();
+        if (PartitionEviction.isAskedBy(operation)) {
+            return PartitionEviction.routeOf(state);
+        }
         if (operation instanceof DeleteOperation || operation instanceof EvictOperation) {
             // Hazelcast tells the backups only if the owner had the entry.
             Route copies = copying(state, end -> List.of(end.getKey()), EvictionCheck.of(operation));

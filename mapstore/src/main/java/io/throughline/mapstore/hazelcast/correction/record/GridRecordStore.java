@@ -346,6 +346,10 @@ public class GridRecordStore extends DefaultRecordStore {
         mapServiceContext.getRecordStore(partitionId, name);
     }
 
+    List<Data> lockedKeys() {
+        return List.copyOf(lockStore.getLockedKeys());
+    }
+
     TransactionLocks transactionLocks() {
         return queue().locks();
     }
@@ -589,7 +593,7 @@ public class GridRecordStore extends DefaultRecordStore {
     /** An operation asks this when it arrives, and otherwise waits for the key's lock. */
     @Override
     public boolean canAcquireLock(Data key, UUID caller, long threadId) {
-        return threadId == CopyEviction.THREAD_ID || super.canAcquireLock(key, caller, threadId);
+        return CopyEviction.passesLocks(threadId) || super.canAcquireLock(key, caller, threadId);
     }
 
     private static boolean isEndless(long ttl) {
