@@ -33,7 +33,7 @@ class CallOrderTest {
 
     /** With the short timeouts, some attempts of a burst are stored, and the others fall back. */
     @ParameterizedTest
-    @ValueSource(strings = {"30s"})
+    @ValueSource(strings = {"30s", "70ms", "10ms"})
     void writes_of_every_kind_keep_their_order_and_reads_follow_them(String timeout, SharedGrid grid) {
         Random random = new Random(1);
         Map<String, String> expected = new HashMap<>();
@@ -100,7 +100,7 @@ class CallOrderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"30s"})
+    @ValueSource(strings = {"30s", "10ms"})
     void a_burst_shares_commits_and_closing_waits_for_it(String timeout, SharedGrid grid) {
         String key = grid.freshKeysOn("shard-1", 1).get(0);
         long before;
