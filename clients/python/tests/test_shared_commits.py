@@ -176,11 +176,11 @@ def test_a_trigger_sees_every_value_of_a_key(resilient: throughline.ResilientGri
     assert shards.value("kv", key) == "good"
 
 
-def attempted(kv: MapOperations[str], key: str, value: str) -> tuple[Callable[[], object], Callable[[], "Future[ServedBy]"]]:
+def attempted(kv: MapOperations[str], key: str, value: str, seconds: float = 30) -> tuple[Callable[[], object], Callable[[], "Future[ServedBy]"]]:
     """Begins a put, and returns what delivers its attempt and what begins its fallback."""
     route = kv._route(Verb.PUT, key)
     write = kv._write(route, Kind.PUT, value)
-    sent = route.shard.attempt(write.id, 30)
+    sent = route.shard.attempt(write.id, seconds)
     put = ResilientPut(route, write, kv._cache, kv._invalidations, kv.fallbacks.timeouts, kv._queues)
     return lambda: kv._cache.set(key, AttemptEnvelope(sent.attempt, value), 0).result(), lambda: put._fall_back(sent) or put.result
 
@@ -220,7 +220,7 @@ def test_a_fallback_that_postgresql_refuses_is_refused_for_certain(resilient: th
 
 def test_a_fallback_is_unknown_if_postgresql_refuses_its_seal_too(resilient: throughline.ResilientGrid, grid: GridUnderTest, shards: Shards):
     kv, (key,) = resilient._operations("kv"), keys_of_shard(shards, 1)
-    _, fall_back = attempted(kv, key, "bad")
+    _, fall_back = attempted(kv, key, "bad", seconds=0.25)
     body = f"IF new.key = '{key}' THEN RAISE '% value', coalesce(new.value, 'no'); END IF"
     with trigger(grid, body), pytest.raises(throughline.UnknownOutcomeError, match="bad value"):
         fall_back().result(SOON)

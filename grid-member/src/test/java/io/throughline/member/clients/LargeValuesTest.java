@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAResource;
@@ -102,11 +103,10 @@ class LargeValuesTest {
                 .filter(key -> LargeRows.partitionOf(grid, key) == 8)
                 .limit(15)
                 .toList();
-        LargeRows.insert(grid, keys, MIB);
-        // Locked entries don't expire, however slow the machine is.
+        // Locked entries are not evicted early, and these do not expire, however slow the machine is.
         keys.forEach(kv::lock);
         try {
-            keys.forEach(kv::get);
+            keys.forEach(key -> kv.set(key, "x".repeat(MIB), 1, TimeUnit.HOURS));
 
             assertOverloaded(kv::values, "narrower predicate");
             assertThat(kv.keySet()).containsAll(keys);

@@ -103,7 +103,7 @@ class PutAllTest {
         assertMemoryAgreesWhereOneIsRefused();
     }
 
-    /** What is locked doesn't expire, and Hazelcast's own evictions wait for the lock. */
+    /** Hazelcast's own evictions wait for the lock. */
     @Test
     void also_while_their_keys_are_locked() {
         keys.forEach(key -> kv.set(key, "old"));

@@ -297,7 +297,6 @@ class TransactionsTest {
         });
     }
 
-    /** A locked entry doesn't expire, so that what the commit finds is what the transaction read. */
     @Test
     void a_transaction_that_outlives_the_ttl_is_stored() {
         List.of("one", "two", "three").forEach(earlier -> kv.set(key, earlier));

@@ -254,7 +254,7 @@ class OneServerTest {
         grid.execute("CREATE PUBLICATION changes FOR ALL TABLES", "UPDATE throughline.grid SET shard = shard");
         assertThat(server.one(grid.database(), """
                         SELECT coalesce(string_agg(oid::regclass::text, ', '), '') FROM pg_class
-                        WHERE relkind = 'r' AND relowner = 'throughline_owner'::regrole AND relreplident <> 'f'
+                        WHERE relkind = 'r' AND relpersistence = 'p' AND relowner = 'throughline_owner'::regrole AND relreplident <> 'f'
                           AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid AND indisprimary)""")).isEmpty();
 
         grid.execute("""
