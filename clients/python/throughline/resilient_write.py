@@ -49,9 +49,13 @@ class ShardWrite(_ShardFirst[ServedBy]):
 
     def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> "Future[ServedBy]":
         self.turn = turn
+        self._invalidations = queues.invalidations
         pending = PendingWrite(write, Copies(None), self.sending, self.route.shard.patience(self.route.operation), self)
         self.let_in(False, lambda: queues.add(pending))
         return self.result
+
+    def evict(self) -> None:
+        self._invalidations.of(self.route.operation.key)
 
     def written(self, round_trip: float, told: "Future[None]") -> None:
         self.guarded(lambda: self._succeed_when(told, ServedBy.SHARD, round_trip))
@@ -85,6 +89,9 @@ class ResilientDecision(_ShardFirst[R]):
         self.turn = turn
         self.on_lane(False, self._at_the_shard)
         return self.result
+
+    def evict(self) -> None:
+        self._invalidations.of(self.route.operation.key)
 
     def _at_the_shard(self, patience: Patience) -> None:
         key = self.route.operation.key
@@ -232,6 +239,9 @@ class ResilientPut(Running[ServedBy]):
         if self._member_was_slow and round_trip < self._timeouts.seconds:
             self._breaker.failed()
         self.succeed(ServedBy.SHARD)
+
+    def evict(self) -> None:
+        self._invalidations.of(self.route.operation.key)
 
     def _written_at_the_shard(self) -> None:
         self._invalidations.of(self.route.operation.key)

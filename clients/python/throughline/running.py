@@ -61,7 +61,17 @@ class Running(Generic[R]):
     def fail(self, error: BaseException) -> None:
         # The caller may write the key again as soon as it hears of the failure, so no copy may arrive after that.
         if self.sending.last_arrival > time.monotonic() and not isinstance(error, RefusedError):
-            self.route.shard.held_failures.report_at(self.sending.last_arrival, lambda: self.fail(error))
+            self.route.shard.held_failures.report_at(self.sending.last_arrival, lambda: self._fail_after_cutoff(error))
             return
         with suppress(InvalidStateError):
             self.result.set_exception(error)
+
+    def _fail_after_cutoff(self, error: BaseException) -> None:
+        # A copy may have arrived since the key's first eviction. The caller must get its error even if this one fails.
+        with suppress(Exception):
+            if self.sending.has_begun:
+                self.evict()
+        self.fail(error)
+
+    def evict(self) -> None:
+        """A write overrides this to tell the cache that its row may have changed."""

@@ -24,6 +24,10 @@ class Sending:
     def is_called_off(self) -> bool:
         return self._called_off
 
+    @property
+    def has_begun(self) -> bool:
+        return self._begun
+
     def call_off(self) -> bool:
         """True where nothing of it has been sent; then nothing will be."""
         with self._lock:

@@ -195,8 +195,9 @@ class DirectShard:
         return SentAttempt(Attempt(now + round(seconds * 1000), id), now)
 
     def last_arrival_of(self, attempt: SentAttempt) -> float:
-        """Only a wrong clock gives an attempt a deadline beyond the timeout."""
-        return self.clock.moment_after(min(attempt.attempt.deadline, self.now() + round(self._settings.direct_timeout * 1000)))
+        """Only a wrong clock gives an attempt a deadline beyond both timeouts. Either may be the longer one."""
+        longest = max(self._settings.cache_timeout, self._settings.direct_timeout)
+        return self.clock.moment_after(min(attempt.attempt.deadline, self.now() + round(longest * 1000)))
 
     def patience(self, operation: Operation) -> Patience:
         return Patience(operation, self._settings.direct_timeout)

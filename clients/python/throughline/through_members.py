@@ -157,6 +157,9 @@ class _MemberWrite(_MemberCall[R]):
         self.sending.may_arrive_until(self.route.shard.last_arrival_of(self._attempt))
         self.on_lane(True, lambda patience: self._at_the_shard(patience, refusal))
 
+    def evict(self) -> None:
+        self._invalidations.of(self.route.operation.key)
+
     def _at_the_shard(self, patience: Patience, refusal: RefusedError) -> None:
         try:
             applied = self.route.shard.write(self._write, self._attempt, self.sending, patience).applied

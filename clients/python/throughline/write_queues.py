@@ -40,6 +40,7 @@ class WriteQueues:
     """Those of one map. Each shard has one for puts and one for removes, which need other rights and statements. Thread-safe."""
 
     def __init__(self, shards: ClientShards, map: MapSettings, invalidations: Invalidations):
+        self.invalidations = invalidations
         self._new_queue = partial(_Queue, self, shards, map, invalidations)
         self._shards = shards
         self._queues: dict[tuple[str, Kind], _Queue] = {}

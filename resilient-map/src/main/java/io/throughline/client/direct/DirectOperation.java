@@ -97,8 +97,9 @@ public final class DirectOperation {
     public CompletableFuture<DirectOutcome> start(@Nullable SentAttempt attempt, Sending sending) {
         PendingWrite pending = new PendingWrite(write, number, shard, new Copies(attempt).on(shard.clock()), sending);
         if (attempt != null) {
-            // Only a wrong clock gives an attempt a deadline beyond the timeout.
-            long latest = shard.now() + sending.timeout().toMillis();
+            // Only a wrong clock gives an attempt a deadline beyond both timeouts. Either may be the longer one.
+            long ofAttempt = attempt.attempt().deadline() - attempt.sentAt();
+            long latest = shard.now() + Math.max(ofAttempt, sending.timeout().toMillis());
             pending.mayArriveUntil(
                     shard.clock().nanosAfter(Math.min(attempt.attempt().deadline(), latest)));
         }
