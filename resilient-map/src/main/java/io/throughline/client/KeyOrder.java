@@ -230,6 +230,11 @@ final class KeyOrder {
             while (current.size() < MOST_OF_A_TURN && !waiting.isEmpty() && first.sharesTurnWith(waiting.getFirst())) {
                 current.add(waiting.removeFirst());
             }
+            // A fault can still swap the puts of a turn. The last put of a burst goes alone, so that its value stays.
+            boolean endsBurst = waiting.isEmpty() || !first.sharesTurnWith(waiting.getFirst());
+            if (first.kind == Kind.PUT && current.size() > 1 && endsBurst) {
+                waiting.addFirst(current.remove(current.size() - 1));
+            }
             unfinished = current.size();
             return Turn.afterWaiting(first.waitedForSlowMember, shardIsFailing);
         }

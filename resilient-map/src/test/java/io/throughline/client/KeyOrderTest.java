@@ -41,11 +41,13 @@ class KeyOrderTest {
     }
 
     @Test
-    void only_consecutive_puts_and_consecutive_removes_share_a_turn() {
-        call(Kind.PUT, Kind.PUT, Kind.PUT, Kind.REMOVE, Kind.REMOVE, Kind.CONDITIONAL, Kind.CONDITIONAL);
+    void only_consecutive_puts_and_consecutive_removes_share_a_turn_and_a_bursts_last_put_goes_alone() {
+        call(Kind.PUT, Kind.PUT, Kind.PUT, Kind.PUT, Kind.REMOVE, Kind.REMOVE);
 
         assertThat(endTurn()).containsExactly(Kind.PUT);
         assertThat(endTurn()).containsExactly(Kind.PUT, Kind.PUT);
+        call(Kind.CONDITIONAL, Kind.CONDITIONAL);
+        assertThat(endTurn()).containsExactly(Kind.PUT);
         assertThat(endTurn()).containsExactly(Kind.REMOVE, Kind.REMOVE);
         assertThat(endTurn()).containsExactly(Kind.CONDITIONAL);
         assertThat(endTurn()).containsExactly(Kind.CONDITIONAL);
@@ -92,7 +94,7 @@ class KeyOrderTest {
         assertThatThrownBy(() -> call(Kind.PUT)).hasMessageContainingAll("OVERLOADED", "write.queue-limit");
         endTurn();
         call(Kind.PUT);
-        assertThat(endTurn()).hasSize(6);
+        assertThat(endTurn()).hasSize(5);
         assertThat(endTurn()).hasSize(1);
     }
 }
