@@ -169,6 +169,26 @@ def test_without_a_member_nothing_is_sent_until_one_is_back(told: Told):
     assert told.members.under_way == [("a", ["a"])]
 
 
+def test_a_sweep_does_not_look_at_each_key_that_waits_for_a_member(told: Told):
+    told.members.is_connected = False
+    told.of_all([f"a{number}" for number in range(1000)])
+    asked = []
+    told.members.owner = lambda partition: asked.append(partition) or partition
+    told.sweep_after(1)
+    assert asked == ["a"]
+
+
+def test_a_member_that_fails_everything_is_probed_until_a_key_succeeds(told: Told):
+    told.of_all([f"a{number}" for number in range(200)])
+    told.members.fail(ClientOfflineError())
+    told.of("a later")
+    assert told.members.under_way == []
+    told.sweep_after(0.2)
+    assert [len(keys) for _, keys in told.members.under_way] == [64]
+    told.members.answer(*[DONE] * 64)
+    assert [len(keys) for _, keys in told.members.under_way] == [137]
+
+
 def test_an_earlier_member_gets_single_evictions_that_do_not_wait_for_each_other(told: Told):
     told.members.are_new = False
     answers = told.of_all([f"a{number}" for number in range(evictor.MOST_KEYS + 1)])

@@ -16,6 +16,7 @@ from hazelcast.future import Future as CacheFuture
 from hazelcast.serialization.data import Data
 
 from throughline.evictor import MOST_KEYS, Evicted, Evictor
+from throughline.futures import succeeded
 from throughline.member_answer import MemberAnswer
 from throughline.overlay import Overlay
 from throughline.partition_evictions import DENIED, PartitionEvictions
@@ -30,11 +31,20 @@ _LATER_PAUSES_SECONDS = 1.0
 # By then a silent owner has been dropped. The key's whole partition is evicted instead.
 _PATIENCE_SECONDS = 30.0
 
+# Keys that are this close to that end go along, so that few sweeps have to look at all keys.
+_EARLY_SECONDS = 5.0
+
 # For each member, so that a frozen one does not use up the others' share.
 _MOST = 10_000
 
 # An owner that is out of reach is usually gone. Its evictions then hang or fail, and each error takes a millisecond to decode.
 _MOST_OUT_OF_REACH = 16
+
+# A starting member fails everything. After so many failed keys in a row, it gets one small call in each sweep until a key succeeds.
+_FAILURES_TO_PROBE = 16
+_KEYS_OF_A_PROBE = 64
+
+_NOT_AWAITED = succeeded(None)
 
 # For how long a client that closes waits for members that answer nothing, first for keys and then for partitions.
 _SILENCE_SECONDS = 2.0
@@ -42,11 +52,13 @@ _SILENCE_SECONDS = 2.0
 
 @dataclass(eq=False)
 class _Eviction:
+    """Thousands wait while members restart, and a Future is ten objects for the garbage collector. So `told` is made on demand."""
+
     key: Key
     serialized: Data
     partition: int
     until: float
-    told: Future[None] = field(default_factory=Future)
+    told: Future[None] | None = None
     has_failed: bool = False
 
 
@@ -67,6 +79,9 @@ class _Member:
         open: each with the call that carries it, or with the time at which it may be sent again, or with None if it is ready.
         ready: those that wait for the next call, by key.
         shared_call: the one message with many keys that is under way.
+        failed: those that wait to be sent again.
+        partitions: includes those of all open evictions.
+        first_end: no open eviction is overdue before this time.
     """
 
     id: UUID | None
@@ -74,12 +89,19 @@ class _Member:
     ready: dict[Key, list[_Eviction]] = field(default_factory=dict)
     shared_call: _Call | None = None
     single_calls: int = 0
+    failed: set[_Eviction] = field(default_factory=set)
+    failures_in_a_row: int = 0
+    partitions: set[int] = field(default_factory=set)
+    first_end: float = math.inf
 
     def make_ready(self, eviction: _Eviction) -> None:
         self.open[eviction] = None
         self.ready.setdefault(eviction.key, []).append(eviction)
+        self.partitions.add(eviction.partition)
+        self.first_end = min(self.first_end, eviction.until)
 
     def remove(self, eviction: _Eviction) -> None:
+        self.failed.discard(eviction)
         if self.open.pop(eviction) is None:
             self.ready[eviction.key].remove(eviction)
             if not self.ready[eviction.key]:
@@ -120,48 +142,56 @@ class Invalidations:
         """From now on this client reads the key from its shard. Ends when the cache has been told, or will be told only of the partition."""
         return self.of_all([key])[key]
 
-    def of_all(self, keys: Collection[Key]) -> dict[Key, Future[None]]:
+    def of_all(self, keys: Collection[Key], awaited: Collection[Key] | None = None) -> dict[Key, Future[None]]:
+        """If only some keys are awaited, the futures of the others mean nothing."""
         if not keys:
             return {}
         prepared = [(key, *self._evictor.prepare(key)) for key in keys]
         until = self._clock() + _PATIENCE_SECONDS
         with self._lock:
-            told = {key: self._add(key, serialized, partition, until) for key, serialized, partition in prepared}
+            told = dict.fromkeys(keys, _NOT_AWAITED)
+            for key, serialized, partition in prepared:
+                eviction = self._add(key, serialized, partition, until)
+                if eviction and (awaited is None or key in awaited):
+                    told[key] = eviction.told = eviction.told or Future()
             calls = self._next_calls(list(self._members.values()))
         self._send(calls)
         self._plan_sweep()
         return told
 
-    def _add(self, key: Key, serialized: Data, partition: int, until: float) -> Future[None]:
+    def _add(self, key: Key, serialized: Data, partition: int, until: float) -> _Eviction | None:
         member = self._member(self._evictor.owner(partition))
         # One that has been sent may have run before this write, so only one that still waits here can stand for it.
         if waiting := member.ready.get(key):
             waiting[-1].until = until
-            return waiting[-1].told
+            return waiting[-1]
         eviction = _Eviction(key, serialized, partition, until)
         if len(member.open) >= _MOST:
             self._partitions.add(serialized, partition)
-            eviction.told.set_result(None)
-        else:
-            self._overlay.evict_sent(key)
-            member.make_ready(eviction)
-        return eviction.told
+            return None
+        self._overlay.evict_sent(key)
+        member.make_ready(eviction)
+        return eviction
 
     def _member(self, id: UUID | None) -> _Member:
         return self._members.get(id) or self._members.setdefault(id, _Member(id))
 
-    def _next_calls(self, members: list[_Member]) -> list[_Call]:
+    def _next_calls(self, members: list[_Member], probes: bool = False) -> list[_Call]:
         calls: list[_Call] = []
         for member in members:
             if not member.ready or member.shared_call or not self._evictor.is_connected:
                 continue
+            is_failing = member.failures_in_a_row >= _FAILURES_TO_PROBE
+            if is_failing and not probes:
+                continue
             if self._evictor.takes_many(member.id):
-                member.shared_call = _Call(member, member.take(MOST_KEYS), is_shared=True)
+                member.shared_call = _Call(member, member.take(_KEYS_OF_A_PROBE if is_failing else MOST_KEYS), is_shared=True)
                 calls.append(member.shared_call)
             else:
                 # The owner answers a single eviction only when its backups have, so these do not wait for each other.
                 most = _MOST_OUT_OF_REACH if self._evictor.is_out_of_reach(member.id) else MOST_KEYS
-                singles = member.take(max(0, most - member.single_calls))
+                room = max(0, most - member.single_calls)
+                singles = member.take(min(1, room) if is_failing else room)
                 member.single_calls += len(singles)
                 calls += [_Call(member, [evictions], is_shared=False) for evictions in singles]
         for call in calls:
@@ -203,11 +233,14 @@ class Invalidations:
                         continue  # It has been given up, or its partition has another owner, who must be told.
                     if outcome == Evicted.DONE:
                         member.remove(eviction)
+                        member.failures_in_a_row = 0
                         ended.append(eviction)
                     elif outcome == Evicted.WAITING:
                         member.make_ready(eviction)
                     else:
                         member.open[eviction] = now + (_LATER_PAUSES_SECONDS if eviction.has_failed else 0.0)
+                        member.failed.add(eviction)
+                        member.failures_in_a_row += not eviction.has_failed
                         eviction.has_failed = True
             calls = self._next_calls([member]) if outcomes else []
         self._send(calls)
@@ -230,17 +263,21 @@ class Invalidations:
         with self._lock:
             self._sweep_is_due = False
             for member in list(self._members.values()):
-                for eviction, state in list(member.open.items()):
-                    owner = self._evictor.owner(eviction.partition)
-                    if now >= eviction.until:
+                looks_at_all = now >= member.first_end or any(self._evictor.owner(each) != member.id for each in member.partitions)
+                for eviction in list(member.open if looks_at_all else member.failed):
+                    state, owner = member.open[eviction], self._evictor.owner(eviction.partition)
+                    if now >= eviction.until - _EARLY_SECONDS:
                         member.remove(eviction)
                         self._partitions.add(eviction.serialized, eviction.partition)
                         overdue.append(eviction)
                     elif owner != member.id or (isinstance(state, float) and now >= state):
                         member.remove(eviction)
                         self._member(owner).make_ready(eviction)
+                if looks_at_all:
+                    member.partitions = {eviction.partition for eviction in member.open}
+                    member.first_end = min((eviction.until for eviction in member.open), default=math.inf)
             self._members = {id: member for id, member in self._members.items() if member.open or member.shared_call}
-            calls = self._next_calls(list(self._members.values()))
+            calls = self._next_calls(list(self._members.values()), probes=True)
         self._send(calls)
         self._partitions.send()
         self._end(overdue)
@@ -255,12 +292,14 @@ class Invalidations:
             for member in self._members.values():
                 member.open.clear()
                 member.ready.clear()
+                member.failed.clear()
         self._end(ended)
 
     def _end(self, evictions: list[_Eviction]) -> None:
         for eviction in evictions:
             self._overlay.evict_answered(eviction.key)
-            eviction.told.set_result(None)
+            if eviction.told:
+                eviction.told.set_result(None)
 
 
 def finish_evictions(maps: Collection[Invalidations]) -> None:

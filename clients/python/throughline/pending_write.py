@@ -20,6 +20,8 @@ MOST_BYTES = 1 << 20
 class Writer(Protocol):
     """One of these is called, once, unless the write is called off. Neither may block or raise."""
 
+    awaits_eviction: bool
+
     def written(self, round_trip: float, told: Future[None]) -> None:
         """Takes the seconds of the longest round trip that the write has waited for, and the eviction of its key."""
 

@@ -47,6 +47,8 @@ class _ShardFirst(Running[R]):
 class ShardWrite(_ShardFirst[ServedBy]):
     """A remove, whose tombstone the cache cannot write, or a put whose caller has chosen the shard."""
 
+    awaits_eviction = True
+
     def start(self, write: DirectWrite, queues: WriteQueues, turn: Turn) -> "Future[ServedBy]":
         self.turn = turn
         self._invalidations = queues.invalidations
@@ -143,6 +145,7 @@ class ResilientPut(Running[ServedBy]):
     fallback begins, and again if it answers before anything of the fallback was sent; from there on the shard decides.
     """
 
+    awaits_eviction = False
     _turn: Turn
 
     def __init__(

@@ -218,7 +218,8 @@ class _Queue:
         """The keys enter the overlay before any caller gets its answer, so that each reads its own write."""
         ended = {write: fate for write, fate in fates.items() if fate is not Fate.CALLED_OFF}
         try:
-            told = self._invalidations.of_all({write.key for write in ended})
+            awaited = {write.key for write in ended if write.writer.awaits_eviction}
+            told = self._invalidations.of_all({write.key for write in ended}, awaited)
         except BaseException as error:  # noqa: BLE001 - No caller may wait for ever.
             told, ended = {}, dict.fromkeys(ended, error)
         for write, fate in ended.items():
