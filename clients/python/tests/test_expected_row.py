@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-
 from throughline.expected_row import matches
 from throughline.table_shape import TableColumn
 
