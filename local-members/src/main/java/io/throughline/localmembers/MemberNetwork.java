@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -22,6 +23,7 @@ public final class MemberNetwork implements AutoCloseable {
     private static final int GIVE_UP_MILLIS = 2_000;
 
     private final List<Proxy> proxies = new ArrayList<>();
+    private final Set<Flow> flows = ConcurrentHashMap.newKeySet();
     private final int firstCallingPort;
     private List<Set<Integer>> sides = List.of();
     private boolean heldBack;
@@ -77,6 +79,18 @@ public final class MemberNetwork implements AutoCloseable {
         heldBack = false;
     }
 
+    /**
+     * Drops all further bytes from one member to another on the connections that are open now. Those never recover, so kill the sender
+     * afterwards.
+     */
+    public void drop(int sender, int receiver) {
+        for (Flow flow : flows) {
+            if (flow.sender == sender && flow.receiver == receiver) {
+                flow.dropped = true;
+            }
+        }
+    }
+
     /** Tells whether the last split has held back anything that one member sent to another. */
     public synchronized boolean hasHeldBack() {
         return heldBack;
@@ -108,6 +122,19 @@ public final class MemberNetwork implements AutoCloseable {
     public void close() {
         heal();
         proxies.forEach(Proxy::close);
+    }
+
+    /** One direction of a connection. */
+    private static final class Flow {
+
+        final int sender;
+        final int receiver;
+        volatile boolean dropped;
+
+        Flow(int sender, int receiver) {
+            this.sender = sender;
+            this.receiver = receiver;
+        }
     }
 
     private final class Proxy {
@@ -150,8 +177,8 @@ public final class MemberNetwork implements AutoCloseable {
                 caller.setTcpNoDelay(true);
                 member.setTcpNoDelay(true);
                 member.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), memberPort));
-                start(() -> carry(member, caller, from));
-                carry(caller, member, from);
+                start(() -> carry(member, caller, from, new Flow(number, from)));
+                carry(caller, member, from, new Flow(from, number));
             } catch (IOException e) {
                 end(caller, member);
             } catch (InterruptedException e) {
@@ -159,7 +186,8 @@ public final class MemberNetwork implements AutoCloseable {
             }
         }
 
-        private void carry(Socket source, Socket sink, int from) {
+        private void carry(Socket source, Socket sink, int from, Flow flow) {
+            flows.add(flow);
             byte[] buffer = new byte[65_536];
             try {
                 for (int read = source.getInputStream().read(buffer);
@@ -168,7 +196,9 @@ public final class MemberNetwork implements AutoCloseable {
                     if (from != 0) {
                         awaitConnected(from, number);
                     }
-                    sink.getOutputStream().write(buffer, 0, read);
+                    if (!flow.dropped) {
+                        sink.getOutputStream().write(buffer, 0, read);
+                    }
                 }
                 if (from != 0) {
                     awaitConnected(from, number); // the end of a connection is news as well
@@ -178,6 +208,7 @@ public final class MemberNetwork implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+            flows.remove(flow);
             end(source, sink);
         }
 

@@ -110,7 +110,9 @@ record TorturePlan(
 
     TortureNeeds needs() {
         return new TortureNeeds(
-                faults.contains(FaultName.CUT_NETWORK) || faults.contains(FaultName.CUT_LINK),
+                faults.contains(FaultName.CUT_NETWORK)
+                        || faults.contains(FaultName.CUT_LINK)
+                        || faults.contains(FaultName.PROMOTE_STALLED),
                 faults.contains(FaultName.HOLD_BYTES),
                 faults.contains(FaultName.FILL_DISK),
                 faults.contains(FaultName.CLOCK),

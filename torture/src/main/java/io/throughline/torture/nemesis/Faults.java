@@ -40,7 +40,7 @@ public final class Faults {
             case PAUSE_REPLAY -> new PauseReplay(grid.shards());
             case KILL_AHEAD -> new KillAhead(grid.shards());
             case REPLACE_WRITER -> new ReplaceWriter(grid);
-            case PROMOTE_STALLED -> new PromoteStalled(grid);
+            case PROMOTE_STALLED -> new PromoteStalled(grid, network(torture));
             case LOCK_KEYS -> new LockKeys(torture, map, keys, clock);
             case KILL_LOCKED -> new KillLocked(grid, stage);
             case HOLD_BYTES -> new HoldBytes(torture.clientLinks().links(), stage);

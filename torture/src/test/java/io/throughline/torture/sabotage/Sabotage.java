@@ -111,7 +111,24 @@ enum Sabotage {
     /** Whole-map calls leave out the rows of some partitions. */
     SHORT_SCAN(
             Run.of("none").with(3, "java", "timed"),
-            Map.of(")]]<< AND map = ?>>", ")]] AND partition > 50<< AND map = ?>>"));
+            Map.of(")]]<< AND map = ?>>", ")]] AND partition > 50<< AND map = ?>>")),
+    /** A promoted member keeps its copies, although it was excused as a backup and has missed writes. */
+    EXCUSED_BACKUPS(
+            Run.of("promote-stalled").with(6, "java", "reg,list,count,hot-count,hot-plain-count"),
+            new EmptyMethod("io/throughline/mapstore/feature/excuses/PromotedCopies", "check")),
+    /** Attempts are combined without a wait and stored as an ordinary put, so the row neither judges nor remembers them. */
+    COMBINED_ATTEMPTS(
+            Run.of("stall-member").with(4, "resilient", "burst,plain-burst"),
+            new OtherCall("io/throughline/mapstore/feature/combining/QueuedCall", "getInvocationTime"),
+            new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "overwriting")),
+    /** A batch of direct writes sends the oldest write of a key, and skips the newer ones. */
+    SKIPPED_WRITES(
+            Run.of("stall-member").with(2, "resilient", "burst,plain-burst"),
+            new OtherCall("io/throughline/client/direct/KeyWrites", "max")),
+    /** A member answers a batch of evictions as done, and keeps its copies. */
+    BATCHED_EVICTIONS(
+            new Run("none", "java,java,resilient,resilient", "lasting"),
+            new OtherCall("io/throughline/mapstore/hazelcast/speedup/MemberEvictions", "evictIfAbsent"));
 
     /** Makes the class {@code owner} use another class wherever it names {@code used}. All names are as in class files. */
     record OtherClass(String owner, String used, String other) {
