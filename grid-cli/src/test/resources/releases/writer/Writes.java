@@ -8,11 +8,13 @@ import com.hazelcast.nio.serialization.genericrecord.GenericRecordBuilder;
 import io.throughline.client.ResilientGrid;
 import io.throughline.client.ResilientKeyedMap;
 import io.throughline.client.ResilientMap;
+import io.throughline.mapstore.CompositeKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -59,6 +61,7 @@ final class Writes {
         client.getMap("prices").set(2, "4.50");
         client.getMap("customers").set(1L, new HazelcastJsonValue("{\"name\": \"Ada\"}"));
         client.getMap("products").set("tea", GenericRecordBuilder.compact("Product").setInt32("stock", 12).build());
+        client.getMap("deliveries").set(delivery("Z\u00fcrich, \"Nord\""), parcels(1));
 
         IMap<String, String> notes = client.getMap("notes");
         notes.set("permanent", "for ever");
@@ -77,6 +80,10 @@ final class Writes {
         ResilientMap<Object> objects = grid.map("objects");
         ResilientKeyedMap<Long, String> orders = grid.map("orders-2026", Long.class);
         ResilientKeyedMap<Long, HazelcastJsonValue> customers = grid.map("customers", Long.class);
+        ResilientMap<HazelcastJsonValue> deliveries = grid.map("deliveries");
+        deliveries.put(delivery("attempt"), parcels(2));
+        deliveries.put(delivery("gone"), parcels(0));
+        deliveries.putAllDirect(Map.of(delivery("bulk"), parcels(3)));
         for (int i = 0; i < 4; i++) {
             kv.put("attempt-" + i, "through the cache");
             kv.put("gone-" + i, "for a while");
@@ -94,8 +101,18 @@ final class Writes {
         objects.put("direct", 1.5);
         orders.remove(2L);
         customers.put(2L, new HazelcastJsonValue("{\"name\": \"Grace\", \"balance\": 7.5}"));
+        deliveries.put(delivery("direct"), parcels(4));
+        deliveries.remove(delivery("gone"));
         signal("-CONT", member);
         kv.put("attempt-3", "through the cache again");
+    }
+
+    private static String delivery(String depot) {
+        return CompositeKey.of(17, depot, LocalDate.of(2026, 1, 31));
+    }
+
+    private static HazelcastJsonValue parcels(int count) {
+        return new HazelcastJsonValue("{\"parcels\": " + count + "}");
     }
 
     private static void signal(String signal, String process) throws Exception {

@@ -19,7 +19,8 @@ entry-ttl: memory
 semantics: cache
 speed-ups: {stacked-stores: true, early-loads: true, direct-hits: true, shared-commits: true, store-pool: true,
   coalesced-writes: true, inline-backup-acks: true, prompt-migrations: true, combined-processors: true,
-  combined-writes: true, gathered-hits: true, member-reads: true, stacked-put-all: true}
+  combined-writes: true, gathered-hits: true, member-reads: true, stacked-put-all: true, member-evictions: true}
+management-center-writes: false
 console: {enabled: true, show-values: true}
 connections: {pool-size: 6, connect-timeout: 3s, socket-timeout: 6s, start-timeout: 1m, tls: prefer, channel-binding: prefer}
 write: {timeout: 20s, queue-limit: 10000, batch-limit: 128, on-degraded: refuse}
@@ -48,3 +49,4 @@ maps:
       full_name: {field: name, read-only: false}
       secret: {omit: true}
   products: {table: products, shard: shard-2, key-column: code, value-format: columns, type-name: Product, read-only: false}
+  deliveries: {table: deliveries, shard: shard-2, value-format: json, outside-writes: seen-at-once, same-for-all-users: false}

@@ -23,6 +23,7 @@ import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.localpostgres.Secrets;
+import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.Throughline;
 import io.throughline.tls.GridTls;
 import java.io.IOException;
@@ -55,7 +56,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** This version opens what earlier releases stored (docs/reference/compatibility.md). The data's README says how they made it. */
+/**
+ * This version opens what earlier releases stored (docs/reference/compatibility.md). The data's README says how they made it. CI opens each
+ * stored format, and the soak runs the remaining pairs of test and release.
+ */
 @ExtendWith(Grids.class)
 @Tag("slow")
 class EarlierReleasesDataTest {
@@ -147,7 +151,7 @@ class EarlierReleasesDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"6f123ea", "0.1.0", "0.2.0", "0.3.0"})
+    @ValueSource(strings = {"6f123ea", "0.4.0"})
     void is_read_written_audited_exported_and_imported(String release) throws IOException, SQLException {
         open(release);
         for (String map : MAPS) {
@@ -186,7 +190,15 @@ class EarlierReleasesDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+    @Tag("soak")
+    void the_releases_in_between_are_read_written_audited_exported_and_imported(String release)
+            throws IOException, SQLException {
+        is_read_written_audited_exported_and_imported(release);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0", "0.4.0"})
     void each_kind_of_table_is_read_exported_and_imported(String release) throws IOException, SQLException {
         open(release);
         assertEntriesOfEachKind();
@@ -208,8 +220,43 @@ class EarlierReleasesDataTest {
     }
 
     @Test
+    @Tag("soak")
+    void each_kind_of_table_of_0_3_0_is_read_exported_and_imported() throws IOException, SQLException {
+        each_kind_of_table_is_read_exported_and_imported("0.3.0");
+    }
+
+    @Test
+    void a_table_of_0_4_0_whose_key_has_several_columns_is_read_exported_and_imported()
+            throws IOException, SQLException {
+        open("0.4.0");
+        assertThat(count(beside.existingState().shards().get(0), "SELECT count(*) FROM throughline.backup_claim"))
+                .as("the backup claims of format 4")
+                .isPositive();
+        assertDeliveries();
+        assertThat(exported("deliveries")).isEqualTo(stored("deliveries"));
+
+        for (String file : List.of("deliveries.ndjson", "deliveries.csv")) {
+            member.getMap("deliveries").clear();
+            assertThat(member.getMap("deliveries").size()).isZero();
+            grid("import", "deliveries", copied(file).toString());
+            assertThat(exported("deliveries")).as("import of " + file).isEqualTo(stored("deliveries"));
+            assertDeliveries();
+        }
+    }
+
+    @Test
     void a_plain_map_of_0_3_0_keeps_its_entries_and_their_times() throws IOException, SQLException {
-        open("0.3.0");
+        assertThePlainMapIsKept("0.3.0");
+    }
+
+    @Test
+    @Tag("soak")
+    void a_plain_map_of_0_4_0_keeps_its_entries_and_their_times() throws IOException, SQLException {
+        assertThePlainMapIsKept("0.4.0");
+    }
+
+    private void assertThePlainMapIsKept(String release) throws IOException, SQLException {
+        open(release);
         assertThat(exported("notes")).isEqualTo(stored("notes"));
         assertEntriesOfThePlainMap();
 
@@ -219,12 +266,24 @@ class EarlierReleasesDataTest {
         assertEntriesOfThePlainMap();
     }
 
-    /** The stored data has no password and no key, so it borrows those of a secure grid that runs. */
     @Test
+    void a_secure_grid_of_0_4_0_keeps_its_rights_and_its_moved_partitions(@Secure SharedGrid secure)
+            throws IOException, SQLException {
+        assertTheSecureGridIsKept("0.4.0", secure);
+        assertDeliveries();
+    }
+
+    @Test
+    @Tag("soak")
     void a_secure_grid_of_0_3_0_keeps_its_rights_and_its_moved_partitions(@Secure SharedGrid secure)
             throws IOException, SQLException {
+        assertTheSecureGridIsKept("0.3.0", secure);
+    }
+
+    /** The stored data has no password and no key, so it borrows those of a secure grid that runs. */
+    private void assertTheSecureGridIsKept(String release, SharedGrid secure) throws IOException, SQLException {
         beside = GridDirectory.at(secure.directory());
-        data = Path.of("src/test/resources/releases/0.3.0");
+        data = Path.of("src/test/resources/releases", release);
         Path stored = data.resolve("secure-and-moved");
         String password = UUID.randomUUID().toString();
         addUser(stored, password);
@@ -308,9 +367,22 @@ class EarlierReleasesDataTest {
         assertThat(notes.get("long".repeat(600))).isEqualTo("has a long key");
         assertThat(notes.getEntryView("permanent").getExpirationTime()).isEqualTo(Long.MAX_VALUE);
         assertThat(Instant.ofEpochMilli(notes.getEntryView("lasting").getExpirationTime()))
-                .isBetween("2066-12-20T00:00:00Z", "2066-12-22T00:00:00Z");
+                .isBetween("2066-12-20T00:00:00Z", "2066-12-23T00:00:00Z");
         assertThat(notes.getEntryView("idle").getMaxIdle())
                 .isEqualTo(Duration.ofDays(40 * 365).toMillis());
+    }
+
+    /** These are the entries of writer/Writes.java. */
+    private void assertDeliveries() {
+        Map.of("Zürich, \"Nord\"", 1, "attempt", 2, "bulk", 3, "direct", 4)
+                .forEach((depot, parcels) -> assertThat(get("deliveries", delivery(depot)))
+                        .asString()
+                        .endsWith("\"parcels\":" + parcels + "}"));
+        assertThat(member.getMap("deliveries").get(delivery("gone"))).isNull();
+    }
+
+    private static String delivery(String depot) {
+        return CompositeKey.of(17, depot, LocalDate.of(2026, 1, 31));
     }
 
     /** An imported entry expires later than its file says, by as long as its write took. */

@@ -15,16 +15,17 @@ import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
-/** A member of an earlier release, compiled from the repository's history with today's libraries and none of today's own classes. */
+/** An earlier release, compiled from the repository's history with today's libraries and none of today's own classes. */
 enum EarlierRelease {
     FIRST("6f123ea"),
     VERSION_0_1_0("25e2933"),
     VERSION_0_2_0("d63f366"),
-    VERSION_0_3_0("d2d19a36");
+    VERSION_0_3_0("d2d19a36"),
+    VERSION_0_4_0("447b7c67");
 
-    /** The modules that a member has been made of in any release. Each release has only some of them. */
+    /** The modules that a member has been made of in any release, and the resilient client. Each release has only some of them. */
     private static final List<String> MODULES =
-            List.of("grid-tls", "grid-core", "mapstore", "grid-admin", "grid-member");
+            List.of("grid-tls", "grid-core", "mapstore", "grid-admin", "grid-member", "resilient-map");
 
     private final String commit;
 

@@ -66,6 +66,7 @@ class RollingUpgradeTest {
     private final GridFolder folder = GridFolder.create(MEMBERS);
     private final List<MemberProcess> members = new ArrayList<>();
     private final Map<String, String> written = new HashMap<>();
+    private final String password = UUID.randomUUID().toString();
 
     private final SharedGrid beside;
 
@@ -93,35 +94,40 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void a_secure_grid_of_0_4_0_serves_resilient_clients_of_both_versions_while_it_is_upgraded(@TempDir Path temporary)
+            throws Exception {
+        List<Path> version040 = EarlierRelease.VERSION_0_4_0.buildIn(temporary);
+        TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
+        beside.sql("shard-1", DATABASE).update(ResilientClients.CREATE_TABLE);
+        HazelcastInstance client = startSecurely(version040, tables, ResilientClients.DECLARATIONS);
+        try (Load load = new Load(client.getMap("kv"));
+                ResilientClients resilient = new ResilientClients(folder, password, client)) {
+            resilient.connect(version040);
+            resilient.takeTurns();
+
+            upgradeOneMemberAndMovePartitions(client, tables);
+            resilient.connectTodays();
+            resilient.takeTurns();
+            resilient.fallBackFrom(members.get(0));
+            resilient.fallBackFrom(members.get(1));
+
+            upgradeTheOtherMembers(client, tables);
+            resilient.takeTurns();
+            load.assertAllWritten();
+        } finally {
+            client.shutdown();
+        }
+    }
+
+    @Test
+    @Tag("soak")
     void a_secure_grid_of_0_3_0_serves_each_kind_of_map_and_moves_partitions_while_it_is_upgraded(
             @TempDir Path temporary) throws Exception {
-        List<Path> version030 = EarlierRelease.VERSION_0_3_0.buildIn(temporary);
-        assertHasOnlyItsOwnClasses(version030);
         TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
-        folder.keepWhatTheFirstReleaseKnows();
-        Files.writeString(settings(), "  notes: {value-format: text, semantics: plain}\n", APPEND);
-        tables.declareIn(settings());
-        ClientConfig administrator = secureWith(version030);
-        start(version030);
-        HazelcastInstance client = HazelcastClient.newHazelcastClient(administrator);
+        HazelcastInstance client = startSecurely(EarlierRelease.VERSION_0_3_0.buildIn(temporary), tables, "");
         try (Load load = new Load(client.getMap("kv"))) {
-            tables.write(client);
-            changeThePlainMap(client);
-
-            restart(1, folder.member(1));
-            enable().apply();
-            moveHalfOfTheFirstShard();
-            tables.assertWritten(client);
-            tables.write(client);
-            tables.assertChangesBySqlAreSeen(client);
-            changeThePlainMap(client);
-            assertEachMemberOffersItsPages(client);
-
-            restart(2, folder.member(2));
-            changeThePlainMap(client);
-            restart(3, folder.member(3));
-            tables.assertWritten(client);
-            changeThePlainMap(client);
+            upgradeOneMemberAndMovePartitions(client, tables);
+            upgradeTheOtherMembers(client, tables);
             load.assertAllWritten();
         } finally {
             client.shutdown();
@@ -237,6 +243,40 @@ class RollingUpgradeTest {
         }
     }
 
+    /** Returns a client that is logged in as the administrator. */
+    private HazelcastInstance startSecurely(List<Path> release, TablesOfEachKind tables, String moreMaps)
+            throws Exception {
+        assertHasOnlyItsOwnClasses(release);
+        folder.keepWhatTheFirstReleaseKnows();
+        Files.writeString(settings(), moreMaps + "  notes: {value-format: text, semantics: plain}\n", APPEND);
+        tables.declareIn(settings());
+        ClientConfig administrator = secureWith(release);
+        start(release);
+        return HazelcastClient.newHazelcastClient(administrator);
+    }
+
+    private void upgradeOneMemberAndMovePartitions(HazelcastInstance client, TablesOfEachKind tables) throws Exception {
+        tables.write(client);
+        changeThePlainMap(client);
+
+        restart(1, folder.member(1));
+        enable().apply();
+        moveHalfOfTheFirstShard();
+        tables.assertWritten(client);
+        tables.write(client);
+        tables.assertChangesBySqlAreSeen(client);
+        changeThePlainMap(client);
+        assertEachMemberOffersItsPages(client);
+    }
+
+    private void upgradeTheOtherMembers(HazelcastInstance client, TablesOfEachKind tables) {
+        restart(2, folder.member(2));
+        changeThePlainMap(client);
+        restart(3, folder.member(3));
+        tables.assertWritten(client);
+        changeThePlainMap(client);
+    }
+
     /** A class of today's would stand in for one that the release lacks, or has in another place. */
     private static void assertHasOnlyItsOwnClasses(List<Path> release) throws IOException {
         List<URL> classPath = new ArrayList<>();
@@ -251,8 +291,8 @@ class RollingUpgradeTest {
     /** Has a release make the certificates and the roles, and returns the settings of a client that logs in as its administrator. */
     private ClientConfig secureWith(List<Path> release) throws IOException, InterruptedException {
         String config = "--config=" + folder.configDirectory();
-        Path password = Files.createTempFile(folder.path(), "administrator", ".password");
-        Files.writeString(password, UUID.randomUUID().toString());
+        Path passwordFile = Files.createTempFile(folder.path(), "administrator", ".password");
+        Files.writeString(passwordFile, password);
         Files.writeString(settings(), "security: {mode: require}\n", APPEND);
         EarlierRelease.gridMember(release, "certificates", config);
         EarlierRelease.gridMember(
@@ -260,14 +300,14 @@ class RollingUpgradeTest {
                 "users",
                 "setup",
                 config,
-                "--password-file=" + password,
+                "--password-file=" + passwordFile,
                 "--postgres-user=postgres",
                 "--postgres-password-file=" + beside.shards().secrets().postgres());
         return GridTls.login(
                 SharedGrid.clientConfig(folder),
                 folder.configDirectory().resolve("tls/ca.pem"),
                 "throughline_admin",
-                Files.readString(password));
+                password);
     }
 
     /** Finds what the last call has left, and then puts and evicts. On a plain map, an eviction deletes the row. */
