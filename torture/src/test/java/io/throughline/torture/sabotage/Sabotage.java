@@ -35,7 +35,9 @@ enum Sabotage {
                     "(row.attempts IS NULL OR excluded.admitted[1] <> ALL (row.attempts))", "true")),
 
     /** A client reads from memory what it wrote past it. */
-    OVERLAY(Run.of("lock-keys").with(4, "resilient", "mixed"), new EmptyMethod("io/throughline/client/Overlay", "has")),
+    OVERLAY(
+            Run.of("stall-member,lock-keys").with(4, "resilient", "mixed,burst"),
+            new EmptyMethod("io/throughline/client/Overlay", "has")),
 
     /** Commits don't wait for standbys, and nobody notices. */
     SYNCHRONOUS_COMMIT(
