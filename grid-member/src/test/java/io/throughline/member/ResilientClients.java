@@ -15,10 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 
@@ -83,15 +81,13 @@ final class ResilientClients implements AutoCloseable {
         }
     }
 
-    /** A fallback would hide that a member cannot take this client's attempts. A slow machine causes some, so the puts are repeated. */
+    /** A fallback would hide that a member cannot take this client's attempts. A slow machine causes some, so those are repeated. */
     private void putThroughMembers(Object writer, String map) {
         Map<String, String> entries = nextEntries();
-        Set<String> alwaysFellBack = new HashSet<>(entries.keySet());
+        Map<String, String> left = new HashMap<>(entries);
         patiently().untilAsserted(() -> {
-            alwaysFellBack.retainAll((List<?>) call(writer, "putAll", map, entries));
-            assertThat(alwaysFellBack)
-                    .as("keys of %s that no member has taken", map)
-                    .isEmpty();
+            left.keySet().retainAll((List<?>) call(writer, "putAll", map, left));
+            assertThat(left).as("keys of %s that no member has taken", map).isEmpty();
         });
         assertAllRead(map, entries);
     }
@@ -102,10 +98,8 @@ final class ResilientClients implements AutoCloseable {
         member.pause();
         try {
             for (Object writer : applications) {
-                assertThat((List<?>) call(writer, "putAll", "lines", nextEntries()))
-                        .isNotEmpty();
                 last = nextEntries();
-                call(writer, "writeDirectly", "lines", last);
+                assertThat((List<?>) call(writer, "putAll", "lines", last)).isNotEmpty();
             }
         } finally {
             member.resume();

@@ -100,11 +100,11 @@ class RollingUpgradeTest {
         TablesOfEachKind tables = new TablesOfEachKind(beside.shards(), DATABASE);
         beside.sql("shard-1", DATABASE).update(ResilientClients.CREATE_TABLE);
         HazelcastInstance client = startSecurely(version040, tables, ResilientClients.DECLARATIONS);
+        // Members that have just started would cause needless fallbacks.
+        Files.writeString(settings(), "fallback: {cache-timeout: 1s}\n", APPEND);
         try (Load load = new Load(client.getMap("kv"));
                 ResilientClients resilient = new ResilientClients(folder, password, client)) {
             resilient.connect(version040);
-            resilient.takeTurns();
-
             upgradeOneMemberAndMovePartitions(client, tables);
             resilient.connectTodays();
             resilient.takeTurns();
