@@ -303,8 +303,10 @@ class EarlierReleasesDataTest {
 
     /** The grid that runs has the groups already. */
     private void addUser(Path stored, String password) throws IOException, SQLException {
-        String statements = Files.readAllLines(stored.resolve("roles.sql")).stream()
-                .filter(line -> line.contains(USER))
+        // A role's comment can have several lines.
+        String statements = Stream.of(
+                        Files.readString(stored.resolve("roles.sql")).split("(?<=;)\n"))
+                .filter(statement -> statement.contains(USER))
                 .collect(Collectors.joining("\n"));
         for (GridState.Shard shard : beside.existingState().shards()) {
             sql(shard, "throughline", statements + "ALTER ROLE " + USER + " PASSWORD '" + password + "'");

@@ -129,7 +129,7 @@ enum Sabotage {
             new OtherCall("io/throughline/client/direct/KeyWrites", "max")),
     /** A member answers a batch of evictions as done, and keeps its copies. */
     BATCHED_EVICTIONS(
-            new Run("none", "java,java,resilient,resilient", "lasting"),
+            Run.of("none").with(1, "resilient", "lasting"),
             new OtherCall("io/throughline/mapstore/hazelcast/speedup/MemberEvictions", "evictIfAbsent"));
 
     /** Makes the class {@code owner} use another class wherever it names {@code used}. All names are as in class files. */
