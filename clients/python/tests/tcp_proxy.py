@@ -54,7 +54,7 @@ class TcpProxy:
         return self._lost
 
     def hold_from(self, words: bytes) -> None:
-        """Keeps the rest of the next transaction with these words. Its client is cut off, while the server's end stays open."""
+        """Keeps these words and the rest of their transaction. Its client is cut off, while the server's end stays open."""
         self._holding = words
 
     def deliver(self) -> None:
@@ -127,6 +127,9 @@ class _Pair:
         self._end()
 
     def _hold(self, data: bytes) -> None:
+        start = data.index(self._proxy._holding)
+        self._server.sendall(data[:start])
+        data = data[start:]
         while not data.endswith(_SYNC) and (more := self._client.recv(1 << 16)):
             data += more
         self._proxy._held, self._proxy._held_answers = (self._server, data), self.answering

@@ -103,21 +103,39 @@ def test_a_write_that_is_never_answered_is_unknown_and_one_never_sent_is_refused
     assert map.get(key).value == "may be there"
 
 
-@pytest.mark.parametrize("name", ["remove", "replace"])
-def test_a_write_that_has_failed_as_unknown_does_not_overwrite_a_later_put(open_resilient, grid, resilient, proxy, key, shards, name):
+@pytest.fixture
+def abandon(open_resilient, grid, proxy, key):
+    """Returns what makes a call fail as unknown, while the proxy keeps its bytes from some words on."""
     hosts = {shard: {"hosts": [address]} for shard, address in grid.primary_addresses.items()}
     hosts["shard-1"]["hosts"] = [proxy.address]
-    far = open_resilient(shards=hosts, connections={"socket-timeout": "3s"})
-    far.map("kv").put_if_absent(key, "old")
-    proxy.hold_from(key.encode())
-    # The client would give up before the cutoff, as it does if its last try is the one that gets lost.
-    with patch.object(Patience, "is_over", lambda _: proxy._held is not None), pytest.raises(throughline.UnknownOutcomeError):
-        CALLS[name][0](far.map("kv"), key)
+    far = open_resilient(shards=hosts, connections={"socket-timeout": "3s"}).map("kv")
 
-    resilient.map("kv").put(key, "old")
+    def abandon(name, words):
+        proxy.hold_from(words.encode())
+        # The client would give up before the cutoff, as it does if its last try is the one that gets lost.
+        with patch.object(Patience, "is_over", lambda _: proxy._held is not None), pytest.raises(throughline.UnknownOutcomeError):
+            CALLS[name][0](far, key)
+
+    return abandon
+
+
+@pytest.mark.parametrize("name", ["remove", "replace"])
+def test_a_write_that_has_failed_as_unknown_does_not_overwrite_a_later_put(abandon, kv, proxy, key, shards, name):
+    abandon(name, key)
+    kv.set(key, "old")
     proxy.deliver()
-
     assert shards.value("kv", key) == "old"
+
+
+def test_a_members_delete_waits_for_an_insert_that_has_passed_its_cutoff(abandon, client, grid, proxy, key, shards):
+    abandon("put_if_absent", "SET CONSTRAINTS")
+    deleted = client.get_map("kv").delete(key)
+    with grid.connect("shard-1") as shard:
+        while not deleted.done() and not shard.execute("SELECT 1 FROM pg_locks WHERE locktype = 'advisory' AND NOT granted").fetchone():
+            shard.execute("SELECT pg_sleep(0.005)")
+    proxy.deliver()
+    deleted.result()
+    assert shards.value("kv", key) is None
 
 
 def test_of_all_connections_to_a_lost_primary_one_alone_is_waited_for(

@@ -118,6 +118,25 @@ class ClientRoutesTest {
     }
 
     @Test
+    void a_fallback_finds_the_receipt_that_has_stayed_on_the_source() throws Exception {
+        DirectOperation put = kv.put(key, "forgotten");
+        SentAttempt attempt = put.attempt(Duration.ofSeconds(1));
+        for (String shard : List.of(SOURCE, RECEIVER)) {
+            database.execute(shard, "INSERT INTO throughline.receipt_writer VALUES (gen_random_uuid(), 0)");
+        }
+        database.execute(
+                SOURCE,
+                "INSERT INTO throughline.receipt VALUES (%d, '{%d}')".formatted(attempt.sentAt(), attempt.attempt().id()));
+        for (int times = 0; times < 4; times++) {
+            run(kv.replace(key, "old", "old"));
+        }
+        StepwiseMove.ofAll(database, SOURCE, RECEIVER).decide().publish();
+
+        assertThat(put.run(attempt, new Sending(PATIENCE)).applied()).isTrue();
+        assertThat(read(key, 1, PATIENCE)).isEqualTo("old");
+    }
+
+    @Test
     void a_client_goes_back_when_a_decision_vanishes_but_not_when_a_shard_is_restored() throws Exception {
         String undo = "DELETE FROM throughline.routes; INSERT INTO throughline.routes TABLE throughline.earlier";
         String onReceiver = keyOn(RECEIVER);
