@@ -1,16 +1,19 @@
 """A direct write whose answer is lost is sent again, and takes effect once."""
 
 from concurrent.futures import ThreadPoolExecutor
+from queue import SimpleQueue
 from typing import Any, Callable, Iterator
 from unittest.mock import patch
 
 import pytest
 import throughline
 from throughline import Decision, ServedBy
+from throughline.cutoff import HeldFailures
 from throughline.failures import Patience
 
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
+from memory import await_gone
 from shards import Shards
 from tcp_proxy import TcpProxy
 
@@ -136,6 +139,26 @@ def test_a_members_delete_waits_for_an_insert_that_has_passed_its_cutoff(abandon
     proxy.deliver()
     deleted.result()
     assert shards.value("kv", key) is None
+
+
+def test_the_key_of_an_unknown_write_is_evicted_after_its_cutoff(map, kv, proxy, key):
+    map.put_if_absent(key, "old")
+    proxy.hold_from(key.encode())
+    # The test decides when the failure is reported, so that it can cache the key between the two evictions.
+    reports: SimpleQueue[Callable[[], None]] = SimpleQueue()
+    with patch.object(Patience, "is_over", lambda _: proxy._held is not None), ThreadPoolExecutor(1) as thread:
+        kv.set(key, "old", ttl=600)
+        with patch.object(HeldFailures, "report_at", lambda _, moment, report: reports.put(report)):
+            call = thread.submit(map.remove, key)
+            report = reports.get(timeout=60)
+        try:
+            await_gone(kv, key)
+            kv.set(key, "old", ttl=600)
+        finally:
+            report()
+        assert isinstance(call.exception(60), throughline.UnknownOutcomeError)
+
+    await_gone(kv, key)
 
 
 def test_of_all_connections_to_a_lost_primary_one_alone_is_waited_for(

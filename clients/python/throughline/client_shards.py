@@ -119,10 +119,11 @@ class ClientShards:
             for lane in lanes:
                 lane.close()
             closed |= lanes
+        for shard in self.by_name.values():
+            shard.held_failures.await_all(self._settings.direct_timeout)
 
     def close(self) -> None:
         self.close_lanes()
         for shard, watch in self._watches.items():
-            shard.held_failures.await_all(self._settings.direct_timeout)
             shard.close()
             watch.await_end(self._settings.socket_timeout)

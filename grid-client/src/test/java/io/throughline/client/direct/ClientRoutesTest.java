@@ -126,7 +126,8 @@ class ClientRoutesTest {
         }
         database.execute(
                 SOURCE,
-                "INSERT INTO throughline.receipt VALUES (%d, '{%d}')".formatted(attempt.sentAt(), attempt.attempt().id()));
+                "INSERT INTO throughline.receipt VALUES (%d, '{%d}')"
+                        .formatted(attempt.sentAt(), attempt.attempt().id()));
         for (int times = 0; times < 4; times++) {
             run(kv.replace(key, "old", "old"));
         }
