@@ -103,9 +103,9 @@ public final class ExpectedRow {
         boolean isShort = Math.max(one.text().length(), other.text().length()) <= LONGEST_NUMBER;
         boolean sameText = one.text().equals(other.text());
         if (column.kind() == Kind.JSON) {
-            return isShort && one.token().isNumeric() && other.token().isNumeric()
+            return (isShort && one.token().isNumeric() && other.token().isNumeric())
                     ? new BigDecimal(one.text()).compareTo(new BigDecimal(other.text())) == 0
-                    : sameText && one.token() == other.token();
+                    : (sameText && one.token() == other.token());
         }
         // A query ignores the case of a citext, but a replace must not overwrite another writer's change of it.
         if (sameText || column.kind() == Kind.OTHER || (!isShort && column.kind() != Kind.BYTEA)) {
