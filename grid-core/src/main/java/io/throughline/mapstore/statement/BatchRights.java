@@ -1,9 +1,9 @@
 package io.throughline.mapstore.statement;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * What a shard allows a member's batches to do for resilient clients. Earlier releases needed neither right, so a member works without them.
@@ -20,8 +20,8 @@ public record BatchRights(boolean writesReceipts, boolean seesLocks) {
                 has_table_privilege('pg_catalog.pg_locks', 'SELECT') AND has_function_privilege('pg_lock_status()', 'EXECUTE')""";
 
     public static BatchRights of(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(QUERY)) {
+        try (PreparedStatement statement = connection.prepareStatement(QUERY);
+                ResultSet row = statement.executeQuery()) {
             row.next();
             return new BatchRights(row.getBoolean(1), row.getBoolean(2));
         }
