@@ -9,6 +9,8 @@ import io.throughline.member.SharedGrid;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,7 +39,7 @@ class OverlayTest {
         }
     }
 
-    /** The owner waits for a locked row of the same partition, and the eviction waits behind that store. */
+    /** A store of the same partition waits for its member's writer row, and the eviction waits behind that store. */
     @Test
     void a_key_is_read_from_its_shard_until_its_eviction_was_answered_and_for_one_time_to_live_after(SharedGrid grid)
             throws Exception {
@@ -51,17 +53,20 @@ class OverlayTest {
             IMap<String, String> owner = client.hazelcast().getMap("kv");
             String neighbour = Partitions.neighbourOf(client.hazelcast(), key);
             owner.set(key, "old", 1, TimeUnit.MINUTES);
-            owner.set(neighbour, "free");
             psql.setAutoCommit(false);
-            statement.execute("SELECT FROM kv.entries WHERE key = '" + neighbour + "' FOR UPDATE");
+            statement.execute("SELECT FROM throughline.writer FOR UPDATE");
             var unused = owner.setAsync(neighbour, "held");
 
-            assertThat(kv.replace(key, "old", "new").applied()).isTrue();
-            Thread.sleep(1_500);
+            // A replace waits for its eviction, and a get of the same thread would wait for the replace.
+            var replaced = CompletableFuture.supplyAsync(() -> kv.replace(key, "old", "new"));
+            await().atMost(Duration.ofMinutes(1))
+                    .during(Duration.ofMillis(1_500))
+                    .until(() -> TestClient.rows(grid, List.of(key)).containsValue("new"));
             assertThat(kv.get(key)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
 
             long unlocked = System.nanoTime();
             psql.rollback();
+            assertThat(replaced.join().applied()).isTrue();
             await().atMost(Duration.ofMinutes(1)).until(() -> "new".equals(owner.get(key)));
             await().atMost(Duration.ofMinutes(1)).until(() -> {
                 Reading<String> reading = kv.get(key);
