@@ -46,6 +46,8 @@ class TcpProxy:
             socket.create_connection(self._listener.getsockname()[:2]).close()
         self._listener.close()
         self._lose()
+        if self._held:
+            _end(self._held[0])  # Its open transaction would keep its locks.
 
     def lose_the_answer_to(self, words: bytes) -> threading.Event:
         """To the next commit of what holds these words; set once it is lost. From then on nothing is let through."""
