@@ -28,9 +28,15 @@ public final class Receipts {
     private static final String WRITE = """
             ), receipt AS (
                 INSERT INTO throughline.receipt (taken_at, ids)
-                SELECT %s, array_agg(id) FROM unnest(?::bigint[], ?::bigint[]) AS attempt (number, id)
-                WHERE number = ANY (ARRAY(SELECT number FROM throughline_outcome WHERE taken)) HAVING count(*) > 0)
-            TABLE throughline_outcome""".formatted(NOW);
+                SELECT %s, array_agg(id) FROM unnest(?::bigint[], ?::bigint[]) WITH ORDINALITY AS attempt (number, id, place)
+                WHERE number = ANY (ARRAY(SELECT number FROM throughline_outcome WHERE taken))%s HAVING count(*) > 0)
+            TABLE throughline_outcome""";
+
+    private static final String WRITE_ALL = WRITE.formatted(NOW, "");
+
+    private static final String WRITE_TIMELY = WRITE.formatted(
+            NOW,
+            " AND (?::bigint[])[place] >= (ARRAY(SELECT earliest FROM throughline_outcome ORDER BY number))[number]");
 
     /** The lower bound spares the dead rows that a user's long transaction keeps from the vacuum. */
     private static final String MAINTAIN = """
@@ -45,25 +51,33 @@ public final class Receipts {
     private Receipts() {}
 
     /**
-     * Makes a batch's last statement write the receipt too. Overwritten attempts count as accepted with the one that overwrites them.
+     * Makes a batch's last statement write the receipt too. Overwritten attempts count as accepted with the one that overwrites them,
+     * unless they were late.
      *
-     * @param attempts its last statement returns each row's {@code number}, and whether the row has {@code taken} the attempt
+     * @param attempts its last statement returns each row's {@code number}, and whether the row has {@code taken} the attempt. If
+     *     any attempt is overwritten, it also returns the {@code earliest} deadline that the row would have accepted.
      */
     static Sql addedTo(Sql attempts, List<RowWrite> rows) {
         List<Long> numbers = new ArrayList<>();
         List<Long> ids = new ArrayList<>();
+        List<Long> deadlines = new ArrayList<>();
         long number = 0;
         for (RowWrite row : rows) {
             numbers.add(++number);
             ids.add(Objects.requireNonNull(row.attempt()).id());
+            // The row has judged this one itself, and the clock may have advanced since.
+            deadlines.add(Long.MAX_VALUE);
             for (Attempt overwritten : row.overwritten()) {
                 numbers.add(number);
                 ids.add(overwritten.id());
+                deadlines.add(overwritten.deadline());
             }
         }
-        return attempts.withLastBetween("WITH throughline_outcome AS (", WRITE)
+        boolean combined = ids.size() > rows.size();
+        Sql sql = attempts.withLastBetween("WITH throughline_outcome AS (", combined ? WRITE_TIMELY : WRITE_ALL)
                 .withArray("int8", numbers.toArray(Long[]::new))
                 .withArray("int8", ids.toArray(Long[]::new));
+        return combined ? sql.withArray("int8", deadlines.toArray(Long[]::new)) : sql;
     }
 
     /**

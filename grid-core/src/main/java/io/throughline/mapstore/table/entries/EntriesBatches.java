@@ -60,8 +60,22 @@ final class EntriesBatches implements Table.Batches {
     /** A row that has taken one of the overwritten attempts before takes none. Ids are random, so one array serves the whole batch. */
     private static final String NONE_TAKEN = " AND NOT coalesce(row.attempts && ?::bigint[], false)";
 
+    private static final String EARLIEST = "greatest(row.not_before + 1, row.attempts[2])";
+
     /** The {@code TimelyDeadlines} of a row that has just taken an attempt. */
-    private static final String TIMELY = ", greatest(row.not_before + 1, row.attempts[2]), row.attempts[2] + ?";
+    private static final String TIMELY = ", " + EARLIEST + " AS earliest, row.attempts[2] + ?";
+
+    /**
+     * The member rejects an overwritten attempt that was late, so the row must not tell its fallback that it was taken. The last
+     * attempt's id fills its place, so that a full array stays full.
+     */
+    private static final String FORGET_LATE = """
+            UPDATE {table} AS row SET attempts = ARRAY(
+                SELECT CASE WHEN (?::bigint[])[array_position(?::bigint[], item)] < %1$s THEN row.attempts[1] ELSE item END
+                FROM unnest(row.attempts) AS item)
+            FROM unnest(<<?::text[], >>?::{key}[], ?::bigint[], ?::bigint[]) AS batch (<<map, >>key, id, first_deadline)
+            WHERE <<row.map = batch.map AND >>row.key = batch.key AND batch.first_deadline < %1$s
+                AND row.xmin = pg_current_xact_id_if_assigned()::xid AND batch.id = row.attempts[1]""".formatted(EARLIEST);
 
     /** {@link #ATTEMPT} has locked every row, including those that refused, so this query sees what it decided on. */
     private static final String ATTEMPT_OUTCOME = """
@@ -189,7 +203,9 @@ final class EntriesBatches implements Table.Batches {
             for (int place = 0; place < RowGuard.OPERATIONS - 1; place++) {
                 write.withArray("int8", overwrittenIdsAt(place, rows));
             }
-            write.with(maxClockSkew.toMillis()).withArray("int8", overwrittenIds(rows));
+            write.with(maxClockSkew.toMillis())
+                    .withNumbers(overwritten(rows), Attempt::id)
+                    .then(forgetLate(rows));
             outcome =
                     Sql.of(layout.fill(ATTEMPT_OUTCOME.formatted(NOW, TIMELY))).with(maxClockSkew.toMillis());
         } else {
@@ -214,11 +230,25 @@ final class EntriesBatches implements Table.Batches {
         return text;
     }
 
-    private static Long[] overwrittenIds(List<RowWrite> rows) {
-        return rows.stream()
-                .flatMap(row -> row.overwritten().stream())
-                .map(Attempt::id)
-                .toArray(Long[]::new);
+    private Sql forgetLate(List<RowWrite> rows) {
+        List<RowWrite> runs =
+                rows.stream().filter(row -> !row.overwritten().isEmpty()).toList();
+        List<Attempt> overwritten = overwritten(runs);
+        Sql sql = Sql.of(layout.fill(FORGET_LATE))
+                .withNumbers(overwritten, Attempt::deadline)
+                .withNumbers(overwritten, Attempt::id);
+        return layout.withKeysOf(sql, runs)
+                .withNumbers(runs, row -> Objects.requireNonNull(row.attempt()).id())
+                .withNumbers(
+                        runs,
+                        row -> row.overwritten().stream()
+                                .mapToLong(Attempt::deadline)
+                                .min()
+                                .orElseThrow());
+    }
+
+    private static List<Attempt> overwritten(List<RowWrite> rows) {
+        return rows.stream().flatMap(row -> row.overwritten().stream()).toList();
     }
 
     private static @Nullable Long[] overwrittenIdsAt(int place, List<RowWrite> rows) {

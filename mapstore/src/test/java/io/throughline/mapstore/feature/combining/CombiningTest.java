@@ -425,6 +425,21 @@ class CombiningTest {
         kv.removeEntryListener(listener);
     }
 
+    /** The row itself remembers a short run, and only the receipts remember a long one. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 6})
+    void a_late_attempt_does_not_count_as_taken_with_its_run(int laterAttempts) {
+        Put timely = attempt("timely");
+        Put late = attempt("late", Duration.ofMillis(1));
+        Stream<Put> later = IntStream.range(0, laterAttempts).mapToObj(n -> attempt("later"));
+        queued(() -> onceOld(
+                Stream.concat(Stream.of(timely, late), later).map(this::send).toList()));
+        assertThat(answers()).startsWith("null", "[REFUSED ATTEMPT_OVERTAKEN]", "null");
+
+        assertThat(List.of(late, timely)).allMatch(Put::fallBack);
+        assertThat(row(key)).isEqualTo("late");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void an_attempt_that_the_row_has_taken_before_is_not_shown_again_and_speaks_for_no_other(boolean comesLast) {
