@@ -6,7 +6,9 @@ import pytest
 import throughline
 from conftest import Open, fresh_key
 from shards import Shards
+from test_breaker import Clock
 from throughline.admission import Progress
+from throughline.loop_lag import LoopLag
 
 
 def fall_behind(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -21,6 +23,17 @@ def test_calls_are_held_only_until_a_later_one_ends_or_all_have_stalled():
     assert [progress.holds_calls(now) for now in (0.05, 0.2, 1)] == [False, True, False]
     progress.ended(0.009, 0.2)
     assert not progress.holds_calls(0.2)
+
+
+def test_small_batches_pause_only_while_a_loop_lags():
+    clock = Clock()
+    lag = LoopLag(clock)
+    lag.note(0.001)
+    assert lag.pause_after(2) == 0
+    lag.note(10)
+    assert (lag.pause_after(2), lag.pause_after(100)) == (0.2, 0)
+    clock.seconds += 2
+    assert lag.pause_after(2) == 0
 
 
 def test_a_burst_of_thousands_is_not_refused(resilient: throughline.ResilientGrid, shards: Shards):

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 
 from throughline.failures import Patience
+from throughline.loop_lag import ENOUGH_ROWS, LOOP_LAG
 from throughline.rows import Column, Key
 
 
@@ -38,15 +39,13 @@ class Read:
 # What comes meanwhile waits, and is read together; behind a connection that hangs there is another one.
 _QUERIES_AT_ONCE = 2
 
-# A query costs about the same for one key as for this many.
-_ENOUGH = 32
 _LONGEST_PAUSE = 0.02
 
 
 def wait_for_company(keys: int, query_seconds: float) -> None:
     """Holds back the query after a small one, or a busy client would do little else. A lone caller never waits."""
-    if 1 < keys < _ENOUGH:
-        time.sleep(min(2 * query_seconds, _LONGEST_PAUSE))
+    if 1 < keys < ENOUGH_ROWS:
+        time.sleep(max(min(2 * query_seconds, _LONGEST_PAUSE), LOOP_LAG.pause_after(keys)))
 
 
 class WaitingReads:

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import threading
+import time
 from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
 from typing import Any, TypeVar
+
+from throughline.loop_lag import LOOP_LAG
 
 T = TypeVar("T")
 
@@ -38,9 +41,10 @@ class Wakeups:
             self._due = {other: outcomes for other, outcomes in self._due.items() if not other.is_closed()}
             self._due[loop] = [outcome]
         with suppress(RuntimeError):  # The loop has been closed, so nobody waits any more.
-            loop.call_soon_threadsafe(self._wake, loop)
+            loop.call_soon_threadsafe(self._wake, loop, time.monotonic())
 
-    def _wake(self, loop: asyncio.AbstractEventLoop) -> None:
+    def _wake(self, loop: asyncio.AbstractEventLoop, asked: float) -> None:
+        LOOP_LAG.note(time.monotonic() - asked)
         with self._lock:
             outcomes = self._due.pop(loop)
         for waiter, result, error in outcomes:

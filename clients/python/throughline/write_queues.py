@@ -20,6 +20,7 @@ from throughline.errors import SettingsError
 from throughline.failures import RunAgain
 from throughline.invalidations import Invalidations
 from throughline.lane import Lane, LaneClosed, LaneFull
+from throughline.loop_lag import LOOP_LAG
 from throughline.pending_write import PendingWrite
 from throughline.rows import Key
 from throughline.settings import MapSettings
@@ -92,7 +93,8 @@ class _Queue:
             self._next_turn = time.monotonic() + self._backoff.next()
         elif batch and batch.rows:
             self._backoff = Backoff()
-            self._next_turn = time.monotonic() + (min(batch.round_trip, _LONGEST_PAUSE) if batch.rows > 1 else 0)
+            pause = max(min(batch.round_trip, _LONGEST_PAUSE), LOOP_LAG.pause_after(batch.rows))
+            self._next_turn = time.monotonic() + (pause if batch.rows > 1 else 0)
         with self._lock:
             for write in islice(self._waiting, _WINDOW):
                 write.waited_for(batch.round_trip if batch else 0)
