@@ -21,6 +21,9 @@ import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.table.open.Tables;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -177,6 +180,19 @@ class UnansweredWritesTest {
         }
         delete.join();
         assertThat(row(map, key)).doesNotContain("open");
+    }
+
+    @Test
+    void a_delete_ignores_the_advisory_lock_of_a_session_that_does_not_write_to_its_table() throws SQLException {
+        String key = freshKey("documents");
+        member("documents").set(key, state("old"));
+        try (Connection stranger = database.connect(SHARD);
+                Statement statement = stranger.createStatement()) {
+            statement.execute(
+                    "SELECT pg_advisory_lock_shared(('documents.entries'::regclass::oid::bigint & 262143 | 262144) << 44)");
+            member("documents").delete(key);
+        }
+        assertThat(row("documents", key)).isEmpty();
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.sql.SQLException;
  * What a shard allows a member's batches to do for resilient clients. Earlier releases needed neither right, so a member works without them.
  *
  * @param writesReceipts false until the schema migration for {@link Receipts} has run
- * @param seesLocks false if an administrator has hidden {@code pg_locks}, in which deletes look for a {@link Cutoff}
+ * @param seesLocks false if an administrator has revoked {@code pg_locks} or advisory locks, with which deletes wait for a {@link Cutoff}
  */
 public record BatchRights(boolean writesReceipts, boolean seesLocks) {
 
@@ -17,7 +17,8 @@ public record BatchRights(boolean writesReceipts, boolean seesLocks) {
 
     private static final String QUERY = """
             SELECT has_table_privilege(to_regclass('throughline.receipt'), 'INSERT'),
-                has_table_privilege('pg_catalog.pg_locks', 'SELECT') AND has_function_privilege('pg_lock_status()', 'EXECUTE')""";
+                has_table_privilege('pg_catalog.pg_locks', 'SELECT') AND has_function_privilege('pg_lock_status()', 'EXECUTE')
+                    AND has_function_privilege('pg_advisory_xact_lock(bigint)', 'EXECUTE')""";
 
     public static BatchRights of(Connection connection) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(QUERY);

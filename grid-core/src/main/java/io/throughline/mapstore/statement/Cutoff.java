@@ -33,12 +33,18 @@ public record Cutoff(long millis) {
             "SELECT (CASE WHEN %s > ? THEN '%s' ELSE '0' END)::integer FROM pg_advisory_xact_lock_shared(%s + ?)"
                     .formatted(NOW, MISSED, FIRST_KEY);
 
-    /** pg_locks shows a bigint key as its two halves, with an objsubid of 1. */
+    /**
+     * pg_locks shows a bigint key as its two halves, with an objsubid of 1. Any role can take any advisory lock, so only the sessions
+     * that write to this table count.
+     */
     private static final String AWAIT = """
-            SELECT pg_advisory_xact_lock(held.key)
-            FROM (SELECT classid::bigint << 32 | objid::bigint AS key FROM pg_catalog.pg_locks
-                  WHERE locktype = 'advisory' AND objsubid = 1 AND mode = 'ShareLock') AS held, (SELECT %s AS key) AS first
-            WHERE held.key BETWEEN first.key AND first.key + %s""".formatted(FIRST_KEY, NOW);
+            WITH overdue AS MATERIALIZED (
+                SELECT held.pid, held.key
+                FROM (SELECT pid, classid::bigint << 32 | objid::bigint AS key FROM pg_catalog.pg_locks
+                      WHERE locktype = 'advisory' AND objsubid = 1 AND mode = 'ShareLock') AS held, (SELECT %s AS key) AS first
+                WHERE held.key BETWEEN first.key AND first.key + %s)
+            SELECT pg_advisory_xact_lock(key) FROM overdue
+            WHERE pid = ANY (ARRAY(SELECT pid FROM pg_catalog.pg_locks WHERE relation = ?::regclass AND mode = 'RowExclusiveLock'))""".formatted(FIRST_KEY, NOW);
 
     /** The socket's timeout does not count the time for sending, so large values get more time. */
     private static final int BYTES_A_MILLISECOND = 1000;
@@ -54,7 +60,7 @@ public record Cutoff(long millis) {
 
     /** Returns the statement that must precede a member's deletes. */
     static Sql awaitAbandonedWrites(Table table) {
-        return Sql.of(AWAIT).with(table.name());
+        return Sql.of(AWAIT).with(table.name()).with(table.name());
     }
 
     public static boolean wasMissed(SQLException failure) {

@@ -84,8 +84,8 @@ final class OwnWriterRow {
         }
         if (!rights.seesLocks()) {
             log.warn(
-                    "This member may not read pg_locks on {}, so a resilient write that has failed as unknown can undo a later delete."
-                            + " Grant SELECT on pg_locks and EXECUTE on pg_lock_status to its role, and restart it.",
+                    "This member may not read pg_locks or take advisory locks on {}, so a resilient write that has failed as unknown can undo a later delete."
+                            + " Grant SELECT on pg_locks and EXECUTE on pg_lock_status and pg_advisory_xact_lock to its role, and restart it.",
                     shard);
         }
     }
