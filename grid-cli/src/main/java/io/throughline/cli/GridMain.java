@@ -1,6 +1,9 @@
 package io.throughline.cli;
 
 import io.throughline.cli.command.Grid;
+import io.throughline.cli.options.GridCommand;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.StandardOutput;
 import java.util.List;
 import java.util.ServiceLoader;

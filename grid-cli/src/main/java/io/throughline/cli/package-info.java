@@ -1,4 +1,4 @@
-/** The {@code ./grid} command. */
+/** The entry point of {@code ./grid}. No subpackage may use this package. */
 @NullMarked
 package io.throughline.cli;
 

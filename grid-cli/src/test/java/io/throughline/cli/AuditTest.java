@@ -17,6 +17,8 @@ import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.client.direct.DirectMap;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localmembers.MemberState;
 import io.throughline.localpostgres.Secrets;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

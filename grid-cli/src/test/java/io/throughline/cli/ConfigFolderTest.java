@@ -7,6 +7,7 @@ import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,6 +22,7 @@ import io.throughline.cli.fixture.Secure;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.mapstore.CompositeKey;
 import io.throughline.mapstore.Throughline;

@@ -13,6 +13,7 @@ import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import java.io.IOException;
 import java.io.InputStream;

@@ -10,6 +10,7 @@ import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.localpostgres.internal.PortClaims;

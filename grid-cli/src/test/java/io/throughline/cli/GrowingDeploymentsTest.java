@@ -6,6 +6,7 @@ import io.throughline.cli.fixture.Folders;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.Unprivileged;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;

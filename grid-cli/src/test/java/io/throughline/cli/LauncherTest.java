@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.account.Account;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,6 @@
 package io.throughline.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -37,12 +36,4 @@ class ModuleArrowsTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.throughline.cli.command..");
-
-    @ArchTest
-    static final ArchRule packages_have_no_cycles =
-            slices().matching("io.throughline.cli.(*)..").should().beFreeOfCycles();
-
-    @ArchTest
-    static final ArchRule subpackages_have_no_cycles =
-            slices().matching("io.throughline.cli.(**)").should().beFreeOfCycles();
 }

@@ -13,6 +13,8 @@ import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.RestartOutcome;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

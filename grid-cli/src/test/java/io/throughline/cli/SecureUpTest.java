@@ -12,6 +12,7 @@ import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.Secure;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.member.init.SecureFolder;
 import io.throughline.tls.GridTls;
 import io.throughline.tls.pem.TlsFiles;

@@ -17,6 +17,7 @@ import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.fixture.SteadyWriter;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.member.init.SecureFolder;

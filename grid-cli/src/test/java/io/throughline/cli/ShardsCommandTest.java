@@ -12,6 +12,8 @@ import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Secrets;

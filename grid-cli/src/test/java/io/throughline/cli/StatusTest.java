@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.SharedGrid;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.Secrets;
 import java.sql.Connection;
 import java.sql.DriverManager;

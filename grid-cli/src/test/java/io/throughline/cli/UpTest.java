@@ -13,6 +13,8 @@ import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.SharedGrid;
 import io.throughline.cli.folder.FolderLock;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -19,6 +19,8 @@ import io.throughline.cli.fixture.Shop;
 import io.throughline.cli.fixture.SteadyWriter;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,7 +18,8 @@ public final class JavaCommand {
         return of(options, classPath, main.getName(), arguments);
     }
 
-    static List<String> of(List<String> options, List<String> classPath, String main, List<String> arguments) {
+    /** Takes the name of a main class that the caller must not depend on. */
+    public static List<String> of(List<String> options, List<String> classPath, String main, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(options);

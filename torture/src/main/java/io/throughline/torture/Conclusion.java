@@ -1,7 +1,7 @@
 package io.throughline.torture;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.json.Json;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.history.Observations;

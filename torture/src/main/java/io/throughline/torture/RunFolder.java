@@ -1,8 +1,8 @@
 package io.throughline.torture;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.torture.history.Operation;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.throughline.torture;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridCommand;
-import io.throughline.cli.JsonOption;
 import io.throughline.cli.local.StopRequest;
+import io.throughline.cli.options.GridCommand;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.torture.format.KeyTable;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.page.HtmlPage;

@@ -1,7 +1,7 @@
 package io.throughline.torture;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.KeyFormat;
 import io.throughline.mapstore.config.ValueFormat;
 import io.throughline.torture.clients.Children;

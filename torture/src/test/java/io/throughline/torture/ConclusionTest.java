@@ -2,7 +2,7 @@ package io.throughline.torture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.torture.grid.FeedCounts;
 import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.history.Observations;

@@ -2,10 +2,10 @@ package io.throughline.bench.compare;
 
 import io.throughline.bench.compare.loader.Workload;
 import io.throughline.bench.compare.peers.Peer;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.sizing.TimeSpan;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.throughline.bench.compare.topology.Cores;
 import io.throughline.bench.compare.topology.Members;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
-import io.throughline.cli.CommandFailed;
+import io.throughline.cli.terminal.CommandFailed;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,14 +2,14 @@ package io.throughline.bench.load;
 
 import io.throughline.bench.load.grid.GridUnderLoad;
 import io.throughline.bench.load.grid.LoadingClient;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.client.MemberAccess;
+import io.throughline.cli.options.GridAccessOptions;
 import io.throughline.cli.shards.RightsCheck;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.GridMain;
-import io.throughline.cli.LocalGrid;
+import io.throughline.cli.local.LocalGrid;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.throughline.bench.load;
 
-import io.throughline.cli.LocalGrid;
-import io.throughline.cli.LocalGridConfig;
-import io.throughline.cli.MemberSite;
+import io.throughline.cli.local.LocalGrid;
+import io.throughline.cli.local.LocalGridConfig;
+import io.throughline.cli.local.MemberSite;
 import io.throughline.localpostgres.TemporaryFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;

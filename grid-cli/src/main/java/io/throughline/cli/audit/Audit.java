@@ -2,10 +2,10 @@ package io.throughline.cli.audit;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.admin.CurrentShards;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.StoredSchemas;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;

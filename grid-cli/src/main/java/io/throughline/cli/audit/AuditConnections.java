@@ -1,6 +1,6 @@
 package io.throughline.cli.audit;
 
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.NodeConnections;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;

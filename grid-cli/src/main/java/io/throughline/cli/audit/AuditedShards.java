@@ -1,10 +1,10 @@
 package io.throughline.cli.audit;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ServerErrors;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.MoveState;

@@ -1,7 +1,7 @@
 package io.throughline.cli.client;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.config.GridConfig;

@@ -2,8 +2,8 @@ package io.throughline.cli.client;
 
 import com.hazelcast.client.HazelcastClientNotActiveException;
 import com.hazelcast.client.HazelcastClientOfflineException;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.internal.CodedMessage;

@@ -1,6 +1,6 @@
 package io.throughline.cli.command;
 
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;

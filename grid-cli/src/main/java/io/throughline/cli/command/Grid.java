@@ -1,9 +1,5 @@
 package io.throughline.cli.command;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridCommand;
-import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.client.Failure;
 import io.throughline.cli.command.entries.GetCommand;
 import io.throughline.cli.command.entries.PutCommand;
@@ -23,6 +19,10 @@ import io.throughline.cli.command.up.DownCommand;
 import io.throughline.cli.command.up.LogsCommand;
 import io.throughline.cli.command.up.RestartCommand;
 import io.throughline.cli.command.up.UpCommand;
+import io.throughline.cli.options.GridCommand;
+import io.throughline.cli.options.RunningGridOption;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.member.CertificatesCommand;
 import io.throughline.member.users.UsersCommand;

@@ -1,11 +1,11 @@
 package io.throughline.cli.command;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.JsonOption;
+import io.throughline.cli.options.JsonOption;
 import io.throughline.cli.sizing.ByteCount;
 import io.throughline.cli.sizing.KeptSize;
 import io.throughline.cli.sizing.TimeSpan;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.json.Json;
 import io.throughline.member.doctor.CacheSize;

@@ -1,7 +1,7 @@
 package io.throughline.cli.folder;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.internal.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.throughline.cli.local;
 
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.ShardServers;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;

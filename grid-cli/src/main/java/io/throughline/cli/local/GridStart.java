@@ -1,13 +1,13 @@
 package io.throughline.cli.local;
 
 import io.throughline.admin.GridUsers;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.LocalGridConfig;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.cli.folder.GridState.Phase;
+import io.throughline.cli.source.ClusterName;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localmembers.MemberNotReadyException;
 import io.throughline.localpostgres.LocalPostgresException;
 import io.throughline.localpostgres.LocalPostgresException.Code;

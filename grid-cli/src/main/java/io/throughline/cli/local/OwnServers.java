@@ -2,12 +2,12 @@ package io.throughline.cli.local;
 
 import io.throughline.admin.Poolers;
 import io.throughline.admin.Primaries;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.cli.folder.MemberProcesses;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.Node;

@@ -1,9 +1,10 @@
 package io.throughline.cli.local;
 
 import io.throughline.admin.ShardServers;
-import io.throughline.cli.CommandFailed;
 import io.throughline.cli.client.MemberProtection;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.source.ClusterName;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Progress;
 import io.throughline.mapstore.GridConfigException;

@@ -2,7 +2,7 @@ package io.throughline.cli.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.json.Json;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.throughline.cli.local;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.FileTail;
 import io.throughline.localpostgres.Progress;
 import io.throughline.localpostgres.internal.LockFile;

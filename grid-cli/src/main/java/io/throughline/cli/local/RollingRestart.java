@@ -1,9 +1,9 @@
 package io.throughline.cli.local;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.localmembers.MemberNotReadyException;
 import io.throughline.localmembers.MemberProcess;

@@ -1,10 +1,9 @@
 package io.throughline.cli.local;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridMain;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +17,9 @@ import java.util.concurrent.TimeoutException;
 
 /** The {@code up} that holds a folder. */
 public final class RunningUp {
+
+    /** The main class of {@code ./grid}. It depends on every command, so a class literal would make a cycle of packages. */
+    public static final String MAIN_CLASS = "io.throughline.cli.GridMain";
 
     private final GridDirectory directory;
     private final ProcessHandle process;
@@ -46,9 +48,9 @@ public final class RunningUp {
         try {
             String commandLine = Files.readString(
                     Path.of("/proc", Long.toString(process.pid()), "cmdline"), StandardCharsets.ISO_8859_1);
-            return commandLine.contains(GridMain.class.getName());
+            return commandLine.contains(MAIN_CLASS);
         } catch (IOException notLinux) {
-            return process.info().commandLine().orElse("").contains(GridMain.class.getName());
+            return process.info().commandLine().orElse("").contains(MAIN_CLASS);
         }
     }
 

@@ -1,9 +1,9 @@
 package io.throughline.cli.local;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.GridConfig;

@@ -1,8 +1,8 @@
 package io.throughline.cli.movein;
 
-import io.throughline.cli.CommandFailed;
 import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ShardExpiry;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.access.KeyPartition;
 import io.throughline.mapstore.routing.Share;

@@ -1,7 +1,7 @@
 package io.throughline.cli.movein;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.row.RowOperation;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package io.throughline.cli.movein;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.transfer.OnSignal;
 import io.throughline.mapstore.config.GridMapConfig;

@@ -1,8 +1,8 @@
 package io.throughline.cli.movein;
 
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
-import io.throughline.cli.CommandFailed;
 import io.throughline.cli.client.Failure;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.mapstore.internal.Serialized;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package io.throughline.cli.shards;
 
 import io.throughline.admin.Inspection;
 import io.throughline.cli.shards.NodeState.Role;
-import io.throughline.cli.source.ShardNode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.MoveState;
 import java.sql.Connection;

@@ -1,6 +1,5 @@
 package io.throughline.cli.shards;
 
-import io.throughline.cli.source.ShardNode;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.MoveState;
 import java.sql.SQLException;

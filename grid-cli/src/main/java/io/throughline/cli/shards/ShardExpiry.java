@@ -1,7 +1,7 @@
 package io.throughline.cli.shards;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.Table;

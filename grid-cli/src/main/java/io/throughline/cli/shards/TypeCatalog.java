@@ -1,8 +1,8 @@
 package io.throughline.cli.shards;
 
 import io.throughline.admin.Inspection;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;

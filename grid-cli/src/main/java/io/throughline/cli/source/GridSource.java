@@ -1,10 +1,11 @@
 package io.throughline.cli.source;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.MemberAccess;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.shards.ShardNode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.nio.file.Files;

@@ -2,10 +2,11 @@ package io.throughline.cli.source;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.NetworkConfig;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.MemberAccess;
+import io.throughline.cli.shards.ShardNode;
 import io.throughline.cli.source.GridSource.Supervision;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.process.MemberStartException;

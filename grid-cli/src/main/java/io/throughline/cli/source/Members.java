@@ -37,7 +37,7 @@ public interface Members extends AutoCloseable {
     /**
      * Looks anew at each call.
      *
-     * @throws io.throughline.cli.CommandFailed if the cluster is asked, and the login or TLS fails
+     * @throws io.throughline.cli.terminal.CommandFailed if the cluster is asked, and the login or TLS fails
      */
     List<Member> now();
 

@@ -1,8 +1,8 @@
 package io.throughline.cli.source;
 
 import io.throughline.admin.CurrentShards;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
 import io.throughline.cli.folder.MemberProcesses;
-import io.throughline.cli.local.ClusterName;
+import io.throughline.cli.shards.ShardNode;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.member.pages.MemberPages;
 import io.throughline.member.process.RefusalFile;

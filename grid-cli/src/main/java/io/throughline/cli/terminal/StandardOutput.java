@@ -1,7 +1,5 @@
 package io.throughline.cli.terminal;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

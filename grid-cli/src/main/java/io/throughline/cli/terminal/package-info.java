@@ -1,4 +1,4 @@
-/** What a person sees: colour, progress. */
+/** What a person sees: colour, progress, and the message and exit code of a command that failed. */
 @NullMarked
 package io.throughline.cli.terminal;
 

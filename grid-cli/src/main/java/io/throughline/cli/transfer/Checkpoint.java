@@ -1,8 +1,8 @@
 package io.throughline.cli.transfer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.json.Json;
 import io.throughline.tls.issuing.WholeFile;
 import java.io.IOException;

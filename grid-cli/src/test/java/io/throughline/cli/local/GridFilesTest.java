@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.source.ClusterName;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Role;
 import io.throughline.localpostgres.Shard;

@@ -1,8 +1,8 @@
 package io.throughline.torture.clients;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.LocalUsers;
+import io.throughline.cli.local.LocalUsers;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localmembers.JavaCommand;
 import io.throughline.localmembers.OwnSession;
 import io.throughline.mapstore.internal.JvmFlags;

@@ -1,8 +1,8 @@
 package io.throughline.torture.grid;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Overview;

@@ -1,11 +1,11 @@
 package io.throughline.torture.grid;
 
-import io.throughline.cli.LocalGrid;
-import io.throughline.cli.LocalGridConfig;
-import io.throughline.cli.LocalUsers;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.MemberHealth;
 import io.throughline.cli.local.GridWatch;
+import io.throughline.cli.local.LocalGrid;
+import io.throughline.cli.local.LocalGridConfig;
+import io.throughline.cli.local.LocalUsers;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.localmembers.MemberNetwork;
 import io.throughline.localmembers.MemberNotReadyException;
 import io.throughline.localmembers.MemberProcess;

@@ -1,7 +1,7 @@
 package io.throughline.torture.grid;
 
-import io.throughline.cli.MemberSite;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.local.MemberSite;
 import io.throughline.localmembers.MemberNetwork;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.internal.PortClaims;

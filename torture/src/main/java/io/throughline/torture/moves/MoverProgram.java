@@ -9,7 +9,7 @@ import io.throughline.admin.move.MoveOptions;
 import io.throughline.admin.move.MovePlan;
 import io.throughline.admin.move.MoveResult;
 import io.throughline.admin.move.Mover;
-import io.throughline.cli.LocalUsers;
+import io.throughline.cli.local.LocalUsers;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;

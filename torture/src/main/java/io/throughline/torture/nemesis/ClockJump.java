@@ -1,6 +1,6 @@
 package io.throughline.torture.nemesis;
 
-import io.throughline.cli.LocalGrid;
+import io.throughline.cli.local.LocalGrid;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.torture.grid.FakeClocks;
 import java.io.IOException;

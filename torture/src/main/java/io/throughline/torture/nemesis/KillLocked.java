@@ -1,6 +1,6 @@
 package io.throughline.torture.nemesis;
 
-import io.throughline.cli.LocalGrid;
+import io.throughline.cli.local.LocalGrid;
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.Call;
 import io.throughline.torture.workload.Hands;

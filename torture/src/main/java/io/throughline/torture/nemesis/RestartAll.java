@@ -1,6 +1,6 @@
 package io.throughline.torture.nemesis;
 
-import io.throughline.cli.LocalGrid;
+import io.throughline.cli.local.LocalGrid;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;

@@ -18,7 +18,7 @@ public final class Jvms implements AutoCloseable {
                 .toList();
     }
 
-    /** @throws io.throughline.cli.CommandFailed if one of them can't be asked, here and below */
+    /** @throws io.throughline.cli.terminal.CommandFailed if one of them can't be asked, here and below */
     public static Jvms of(List<Long> pids) {
         Jvms jvms = new Jvms(pids);
         try {

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record Metered(Jvms client, Jvms members, List<MemberPages> pages) implements AutoCloseable {
 
-    /** @throws io.throughline.cli.CommandFailed if one of the JVMs can't be asked */
+    /** @throws io.throughline.cli.terminal.CommandFailed if one of the JVMs can't be asked */
     public static Metered of(long client, List<Long> members, List<MemberPages> pages) {
         Jvms clientJvm = Jvms.of(List.of(client));
         try {

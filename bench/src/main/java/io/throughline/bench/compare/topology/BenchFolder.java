@@ -1,7 +1,7 @@
 package io.throughline.bench.compare.topology;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalShards;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.throughline.bench.compare.topology;
 
 import io.throughline.bench.compare.peers.Peer;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

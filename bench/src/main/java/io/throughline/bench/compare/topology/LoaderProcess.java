@@ -32,7 +32,7 @@ public final class LoaderProcess implements AutoCloseable {
     /**
      * Returns when it has connected.
      *
-     * @throws io.throughline.cli.CommandFailed if it ended instead or took too long, here and below
+     * @throws io.throughline.cli.terminal.CommandFailed if it ended instead or took too long, here and below
      */
     public static LoaderProcess start(LoaderSetup setup, ClassPaths classPaths, Path folder) {
         LoaderProcess loader = new LoaderProcess(ChildJvm.start(

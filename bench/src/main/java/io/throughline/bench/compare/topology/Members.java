@@ -5,7 +5,7 @@ import io.throughline.bench.compare.peers.OtherGrid;
 import io.throughline.bench.compare.peers.OtherMember;
 import io.throughline.bench.compare.peers.Peer;
 import io.throughline.bench.compare.peers.PeerMember;
-import io.throughline.cli.LocalUsers;
+import io.throughline.cli.local.LocalUsers;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.mapstore.config.GridConfig;

@@ -1,8 +1,8 @@
 package io.throughline.bench.load.grid;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.source.Members;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localmembers.OwnSession;
 import io.throughline.localmembers.ProcessIdentity;
 import java.io.IOException;

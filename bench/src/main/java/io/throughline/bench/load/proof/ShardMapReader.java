@@ -1,9 +1,9 @@
 package io.throughline.bench.load.proof;
 
 import io.throughline.admin.CurrentShards;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.NodeConnections;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Routes;

@@ -1,6 +1,6 @@
 package io.throughline.bench.load.report;
 
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 
 /** What the proof came to. */
 public enum Conclusion {

@@ -1,7 +1,7 @@
 package io.throughline.bench.load.report;
 
 import io.throughline.bench.load.generator.Dataset;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.throughline.bench.compare.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.throughline.cli.CommandFailed;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.localmembers.JavaCommand;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,13 +1,12 @@
 package io.throughline.cli.command.entries;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
-import io.throughline.cli.client.OneOperation;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.sizing.TimeSpan;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.config.GridMapConfig;

@@ -1,11 +1,10 @@
 package io.throughline.cli.command.entries;
 
 import com.hazelcast.map.IMap;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
-import io.throughline.cli.client.OneOperation;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.json.Json;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package io.throughline.cli.command.secure;
 
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.TableAddition;
+import io.throughline.cli.options.RunningGridOption;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Prompt;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Secrets;

@@ -1,14 +1,14 @@
 package io.throughline.cli.command.secure;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGridOption;
 import io.throughline.cli.command.up.UpProgress;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.RestartRequest;
 import io.throughline.cli.local.StopRequest;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.options.RunningGridOption;
 import io.throughline.cli.source.GridSource;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;

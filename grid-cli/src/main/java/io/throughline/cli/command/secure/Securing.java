@@ -1,14 +1,14 @@
 package io.throughline.cli.command.secure;
 
 import io.throughline.admin.GridUsers;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.Caller;
 import io.throughline.cli.client.MemberProtection;
 import io.throughline.cli.local.RestartOutcome;
 import io.throughline.cli.local.RestartRequest;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.Progress;
 import io.throughline.mapstore.config.SecurityConfig.Certificates;
 import io.throughline.mapstore.config.SecurityConfig.Mode;

@@ -1,8 +1,8 @@
 package io.throughline.cli.command.secure;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.MemberProtection;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.mapstore.json.Json;

@@ -2,10 +2,10 @@ package io.throughline.cli.command.shards;
 
 import io.throughline.admin.CurrentShards;
 import io.throughline.admin.move.MoveOptions;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.command.status.ShownMove;
 import io.throughline.cli.shards.NodeState;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.MoveState;
 import java.util.List;

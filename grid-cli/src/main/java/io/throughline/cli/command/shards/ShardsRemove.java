@@ -2,9 +2,9 @@ package io.throughline.cli.command.shards;
 
 import io.throughline.admin.CurrentShards;
 import io.throughline.admin.ShardChanges;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.local.OwnServers;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.member.init.ShardsText;

@@ -1,14 +1,14 @@
 package io.throughline.cli.command.status;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
 import io.throughline.cli.client.Caller;
 import io.throughline.cli.client.MemberAccess;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
 import io.throughline.cli.shards.RightsCheck;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.mapstore.config.Right;
 import io.throughline.member.doctor.Diagnosis;

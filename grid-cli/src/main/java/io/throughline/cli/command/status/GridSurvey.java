@@ -1,20 +1,20 @@
 package io.throughline.cli.command.status;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.client.Caller;
 import io.throughline.cli.client.MemberAccess;
 import io.throughline.cli.client.MemberHealth;
 import io.throughline.cli.client.Refusals;
 import io.throughline.cli.client.ShardLoads;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.ExistingMaps;
 import io.throughline.cli.shards.NodeProbe;
 import io.throughline.cli.shards.NodeState;
 import io.throughline.cli.shards.RightsCheck;
+import io.throughline.cli.shards.ShardNode;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
-import io.throughline.cli.source.ShardNode;
 import io.throughline.cli.source.ShardSearch;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;

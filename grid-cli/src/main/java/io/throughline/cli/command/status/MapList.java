@@ -2,11 +2,11 @@ package io.throughline.cli.command.status;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.ExistingMaps;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MapPatterns;

@@ -1,7 +1,7 @@
 package io.throughline.cli.command.status;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 package io.throughline.cli.command.status;
 
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

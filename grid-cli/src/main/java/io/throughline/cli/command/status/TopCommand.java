@@ -1,14 +1,14 @@
 package io.throughline.cli.command.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
 import io.throughline.cli.client.MemberAccess;
 import io.throughline.cli.client.Refusals;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Keyboard;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.cli.terminal.TerminalSize;

@@ -1,13 +1,13 @@
 package io.throughline.cli.command.transfer;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.command.status.MapList;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.ShardWarnings;
 import io.throughline.cli.sizing.ByteCount;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.transfer.FileFormat;

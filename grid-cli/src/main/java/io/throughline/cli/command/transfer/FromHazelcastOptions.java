@@ -1,11 +1,11 @@
 package io.throughline.cli.command.transfer;
 
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
 import io.throughline.cli.movein.MapChoice;
 import io.throughline.cli.movein.MoveIn;
 import io.throughline.cli.movein.SourceAddress;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.throughline.cli.command.transfer;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.SqlType;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.csv.ColumnOptions;
 import io.throughline.cli.transfer.csv.ColumnOptions.ColumnType;
 import io.throughline.cli.transfer.csv.Spellings;

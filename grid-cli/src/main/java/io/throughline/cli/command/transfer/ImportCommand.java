@@ -1,15 +1,15 @@
 package io.throughline.cli.command.transfer;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridAccessOptions;
-import io.throughline.cli.JsonOption;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.options.GridAccessOptions;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.ShardWarnings;
 import io.throughline.cli.shards.TypeCatalog;
 import io.throughline.cli.sizing.TimeSpan;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.cli.transfer.FileFormat;

@@ -1,10 +1,10 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.LeftInPostgres;
 import io.throughline.cli.local.StopGrid;
+import io.throughline.cli.options.GridOption;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import java.io.BufferedReader;
 import java.io.IOException;

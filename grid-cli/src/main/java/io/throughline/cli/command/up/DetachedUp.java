@@ -1,11 +1,11 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridMain;
-import io.throughline.cli.LocalGridConfig;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
+import io.throughline.cli.local.LocalGridConfig;
+import io.throughline.cli.local.RunningUp;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.FileTail;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.localmembers.JavaCommand;
@@ -77,7 +77,7 @@ final class DetachedUp {
             arguments.addAll(List.of("--shards", Integer.toString(config.shards())));
         }
         command.addAll(JavaCommand.of(
-                ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(), GridMain.class, arguments));
+                ManagementFactory.getRuntimeMXBean().getInputArguments(), List.of(), RunningUp.MAIN_CLASS, arguments));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)

@@ -1,9 +1,9 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
 import io.throughline.cli.command.status.MemoryOnlyNotice;
 import io.throughline.cli.local.StopGrid;
+import io.throughline.cli.options.GridOption;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.LocalGridConfig;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.ExistingPostgres;
+import io.throughline.cli.local.LocalGridConfig;
 import io.throughline.cli.local.PostgresRequest;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Prompt;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.localpostgres.LocalShards;

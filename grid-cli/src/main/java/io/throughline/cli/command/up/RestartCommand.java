@@ -1,12 +1,12 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
-import io.throughline.cli.JsonOption;
 import io.throughline.cli.command.status.MemoryOnlyNotice;
 import io.throughline.cli.local.RestartOutcome;
 import io.throughline.cli.local.RestartRequest;
 import io.throughline.cli.local.StopRequest;
+import io.throughline.cli.options.GridOption;
+import io.throughline.cli.options.JsonOption;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;

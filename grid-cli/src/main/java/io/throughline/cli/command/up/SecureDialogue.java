@@ -1,12 +1,12 @@
 package io.throughline.cli.command.up;
 
 import io.throughline.admin.GridUsers;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.TableAddition;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;

@@ -1,12 +1,12 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.folder.FolderLock;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.local.RestartOutcome;
 import io.throughline.cli.local.RestartRequest;
 import io.throughline.cli.local.TableAddition;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.member.init.PostgresUrl;
 import java.util.ArrayList;

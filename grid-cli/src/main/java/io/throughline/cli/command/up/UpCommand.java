@@ -1,17 +1,17 @@
 package io.throughline.cli.command.up;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
-import io.throughline.cli.GridOption;
-import io.throughline.cli.LocalGrid;
-import io.throughline.cli.LocalGridConfig;
-import io.throughline.cli.RunningGrid;
 import io.throughline.cli.command.status.MemoryOnlyNotice;
-import io.throughline.cli.local.ClusterName;
 import io.throughline.cli.local.GridFiles;
 import io.throughline.cli.local.GridWatch;
+import io.throughline.cli.local.LocalGrid;
+import io.throughline.cli.local.LocalGridConfig;
 import io.throughline.cli.local.RestartListener;
 import io.throughline.cli.local.StopRequest;
+import io.throughline.cli.options.GridOption;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.source.ClusterName;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Screen;
 import io.throughline.localpostgres.FailoverWatch;
 import io.throughline.mapstore.config.GridMapConfig;

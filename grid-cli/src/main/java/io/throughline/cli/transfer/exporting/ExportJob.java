@@ -1,11 +1,11 @@
 package io.throughline.cli.transfer.exporting;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.StoredSchemas;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.StandardOutput;
 import io.throughline.cli.transfer.Checkpoint;

@@ -1,8 +1,8 @@
 package io.throughline.cli.transfer.exporting;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.ServerErrors;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.cli.transfer.Checkpoint;

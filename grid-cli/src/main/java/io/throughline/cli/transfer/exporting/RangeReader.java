@@ -1,10 +1,10 @@
 package io.throughline.cli.transfer.exporting;
 
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.shards.KnownRoutes;
 import io.throughline.cli.shards.ShardExpiry;
 import io.throughline.cli.shards.StoredSchemas;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.EntryWriter;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.row.EntryEnd;

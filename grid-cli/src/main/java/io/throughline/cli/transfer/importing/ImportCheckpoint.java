@@ -2,8 +2,8 @@ package io.throughline.cli.transfer.importing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.Checkpoint;
 import io.throughline.cli.transfer.ReadBefore;
 import io.throughline.cli.transfer.csv.ColumnOptions;

@@ -1,8 +1,8 @@
 package io.throughline.cli.transfer.importing;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.ProgressLine;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.cli.transfer.Compression;

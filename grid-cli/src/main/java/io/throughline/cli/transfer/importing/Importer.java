@@ -1,7 +1,7 @@
 package io.throughline.cli.transfer.importing;
 
-import io.throughline.cli.ExitCode;
 import io.throughline.cli.client.Failure;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.Parsed;
 import io.throughline.mapstore.row.EntryEnd;

@@ -1,6 +1,6 @@
 package io.throughline.cli.transfer.importing;
 
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 
 /**
  * Why an import ends before the file does.

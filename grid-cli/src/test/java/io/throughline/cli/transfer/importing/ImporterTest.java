@@ -3,7 +3,7 @@ package io.throughline.cli.transfer.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.HazelcastException;
-import io.throughline.cli.ExitCode;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.Limits;
 import io.throughline.cli.transfer.LineReader;

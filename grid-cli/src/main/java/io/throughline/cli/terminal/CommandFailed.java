@@ -1,6 +1,5 @@
-package io.throughline.cli;
+package io.throughline.cli.terminal;
 
-import io.throughline.cli.terminal.Sentence;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 

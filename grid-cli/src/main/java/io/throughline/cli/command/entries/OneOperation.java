@@ -1,9 +1,10 @@
-package io.throughline.cli.client;
+package io.throughline.cli.command.entries;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
-import io.throughline.cli.CommandFailed;
-import io.throughline.cli.RunningGrid;
+import io.throughline.cli.client.Failure;
+import io.throughline.cli.running.RunningGrid;
+import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.node.RawEntries;
 import io.throughline.mapstore.internal.Serialized;

@@ -1,6 +1,7 @@
-package io.throughline.cli;
+package io.throughline.cli.options;
 
 import io.throughline.cli.client.Caller;
+import io.throughline.cli.running.RunningGrid;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
-package io.throughline.cli;
+package io.throughline.cli.options;
 
 import io.throughline.cli.source.GridSource;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.throughline.cli.local;
+package io.throughline.cli.source;
 
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
@@ -33,7 +33,7 @@ public final class ClusterName {
     }
 
     /** Returns the text of a hazelcast-client.yaml with the name that the grid's members have. */
-    static String setIn(String clientYaml, GridDirectory directory) {
+    public static String setIn(String clientYaml, GridDirectory directory) {
         String name = of(directory);
         return name.equals(GridClients.CLUSTER)
                 ? clientYaml

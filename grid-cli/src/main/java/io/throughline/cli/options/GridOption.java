@@ -1,4 +1,4 @@
-package io.throughline.cli;
+package io.throughline.cli.options;
 
 import io.throughline.cli.folder.GridDirectory;
 import java.nio.file.Path;

@@ -1,15 +1,11 @@
-package io.throughline.cli;
+package io.throughline.cli.local;
 
 import com.hazelcast.client.config.ClientConfig;
 import io.throughline.cli.client.Caller;
 import io.throughline.cli.client.GridClients;
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState.Phase;
-import io.throughline.cli.local.ClusterName;
-import io.throughline.cli.local.GridParts;
-import io.throughline.cli.local.GridStart;
-import io.throughline.cli.local.GridWatch;
-import io.throughline.cli.local.RestartListener;
+import io.throughline.cli.source.ClusterName;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Progress;

@@ -1,8 +1,9 @@
-package io.throughline.cli;
+package io.throughline.cli.local;
 
 import io.throughline.admin.GridUsers;
 import io.throughline.admin.users.UserRight;
 import io.throughline.cli.client.Caller;
+import io.throughline.cli.running.RunningGrid;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.PasswordFile;
 import io.throughline.mapstore.config.Right;

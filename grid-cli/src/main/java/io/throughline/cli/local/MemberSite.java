@@ -1,4 +1,4 @@
-package io.throughline.cli;
+package io.throughline.cli.local;
 
 import io.throughline.localmembers.MemberProcessBuilder;
 import java.util.List;

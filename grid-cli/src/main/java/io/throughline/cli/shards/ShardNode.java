@@ -1,4 +1,4 @@
-package io.throughline.cli.source;
+package io.throughline.cli.shards;
 
 import io.throughline.mapstore.config.HostAndPort;
 
@@ -11,7 +11,7 @@ import io.throughline.mapstore.config.HostAndPort;
  */
 public record ShardNode(String name, HostAndPort host, boolean local, long pid) {
 
-    static ShardNode elsewhere(String shard, HostAndPort host) {
+    public static ShardNode elsewhere(String shard, HostAndPort host) {
         return new ShardNode(shard + "/" + host, host, false, 0);
     }
 }

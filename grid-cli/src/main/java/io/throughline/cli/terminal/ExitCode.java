@@ -1,4 +1,4 @@
-package io.throughline.cli;
+package io.throughline.cli.terminal;
 
 /** How a command of {@code ./grid} ended. Scripts depend on the numbers: they are added to, never changed. */
 public enum ExitCode {

@@ -1,4 +1,4 @@
-package io.throughline.cli;
+package io.throughline.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;

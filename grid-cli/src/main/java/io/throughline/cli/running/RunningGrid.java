@@ -1,4 +1,4 @@
-package io.throughline.cli;
+package io.throughline.cli.running;
 
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastException;
@@ -13,6 +13,8 @@ import io.throughline.cli.shards.RightsCheck;
 import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
 import io.throughline.cli.source.ShardSearch;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.admin.MapStorage;
 import io.throughline.mapstore.config.GridConfig;

@@ -1,7 +1,9 @@
-package io.throughline.cli;
+package io.throughline.cli.local;
 
 import io.throughline.cli.folder.GridDirectory;
 import io.throughline.cli.folder.GridState;
+import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Progress;
 import java.nio.file.Path;
