@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.OutOfMemoryHandler;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.common.Daemons;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,7 @@ final class CrashGuard extends OutOfMemoryHandler {
 
     static void install(Consumer<CommandFailed> report) {
         CrashGuard guard = new CrashGuard();
-        Thread watcher = new Thread(() -> guard.exitAtCrash(report), "crash-guard");
-        watcher.setDaemon(true);
-        watcher.start();
+        Daemons.start("crash-guard", () -> guard.exitAtCrash(report));
         Thread.setDefaultUncaughtExceptionHandler(guard::uncaught);
         // Hazelcast's threads catch an OutOfMemoryError, pass it to this handler, and end.
         HazelcastClient.setOutOfMemoryHandler(guard);

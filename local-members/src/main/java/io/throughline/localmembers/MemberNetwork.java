@@ -1,5 +1,6 @@
 package io.throughline.localmembers;
 
+import io.throughline.mapstore.common.Daemons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -234,8 +235,6 @@ public final class MemberNetwork implements AutoCloseable {
     }
 
     private static void start(Runnable run) {
-        Thread thread = new Thread(run, "member-network");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("member-network", run);
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.localmembers;
 
+import io.throughline.mapstore.common.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -54,10 +55,10 @@ public record ProcessIdentity(long pid, Instant started) {
      */
     public void pause() {
         signal("STOP");
-        long deadline = System.nanoTime() + STOP_WITHIN.toNanos();
+        Deadline deadline = Deadline.after(STOP_WITHIN);
         while (isAlive()
                 && anyThreadRuns()
-                && System.nanoTime() - deadline < 0
+                && !deadline.hasPassed()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
         }

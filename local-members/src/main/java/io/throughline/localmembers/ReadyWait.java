@@ -1,6 +1,7 @@
 package io.throughline.localmembers;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ final class ReadyWait {
 
     /** @param question why not; empty if it is so */
     private void await(String missing, Supplier<String> question, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         String reason = question.get();
         while (!reason.isEmpty()) {
             if (!member.isAlive()) {
@@ -44,7 +45,7 @@ final class ReadyWait {
                 throw new MemberNotReadyException(
                         member + " ended with exit code " + status + ": " + complaint(), OptionalInt.of(status));
             }
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasPassed()) {
                 throw new MemberNotReadyException(
                         member + " " + missing + " after " + timeout.toSeconds() + " s: " + reason + " (log: "
                                 + member.log() + ")",

@@ -3,6 +3,7 @@ package io.throughline.mapstore;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.settings.ApplicationSettings;
 import java.nio.file.Files;
@@ -80,9 +81,9 @@ final class EmbeddedStart {
                 "Stored maps refuse calls until " + grid.majority() + " instances are running, because " + grid.file()
                         + " has members: " + grid.members() + ". Set members: 1 if one instance should serve alone.";
         log.info("Waiting for other members. {}", need);
-        long end = System.nanoTime() + grid.connections().startTimeout().toNanos();
+        Deadline end = Deadline.after(grid.connections().startTimeout());
         try {
-            while (!member.hearsMajority() && System.nanoTime() - end < 0) {
+            while (!member.hearsMajority() && !end.hasPassed()) {
                 Thread.sleep(LOOK_MILLIS);
             }
         } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package io.throughline.client;
 
 import io.throughline.client.direct.RowLockedException;
 import io.throughline.client.direct.Turns;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.FallbackConfig;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -36,12 +37,8 @@ final class DirectLane implements Turns, AutoCloseable {
     }
 
     private static ThreadPoolExecutor threads(String name, int size, int limit) {
-        ThreadPoolExecutor threads =
-                new ThreadPoolExecutor(size, size, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(limit), task -> {
-                    Thread thread = new Thread(task, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                size, size, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(limit), Daemons.named(name));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }

@@ -1,6 +1,7 @@
 package io.throughline.client;
 
 import com.hazelcast.core.HazelcastInstance;
+import io.throughline.mapstore.common.Daemons;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +39,7 @@ final class FallbackReports implements Runnable {
         if ((fallbacks > told || open > 0) && isTelling.compareAndSet(false, true)) {
             told = fallbacks;
             // Of its own: with members that are stalled it may wait for minutes, and then it alone.
-            Thread thread = new Thread(() -> tell(fallbacks, open), "throughline-client-report");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("throughline-client-report", () -> tell(fallbacks, open));
         }
     }
 

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.client.direct.DirectGrid;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.FallbackConfig;
 import io.throughline.mapstore.hazelcast.access.Evictor;
 import java.time.Duration;
@@ -69,12 +70,6 @@ final class Fallbacks implements AutoCloseable {
                 new FallbackReports(hazelcast, meters, breakers), seconds, seconds, TimeUnit.SECONDS);
     }
 
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
-    }
-
     /** What comes after it was closed is run by whoever brings it: an outcome must not get lost. */
     private static ThreadPoolExecutor newPool(String name, int threads) {
         return new ThreadPoolExecutor(
@@ -83,7 +78,7 @@ final class Fallbacks implements AutoCloseable {
                 0,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                task -> daemon(task, name),
+                Daemons.named(name),
                 (task, closed) -> task.run());
     }
 
@@ -97,7 +92,7 @@ final class Fallbacks implements AutoCloseable {
 
     private static ScheduledThreadPoolExecutor newTimer() {
         ScheduledThreadPoolExecutor timer =
-                new ScheduledThreadPoolExecutor(1, task -> daemon(task, "throughline-client-timer"));
+                new ScheduledThreadPoolExecutor(1, Daemons.named("throughline-client-timer"));
         timer.setRemoveOnCancelPolicy(true);
         return timer;
     }

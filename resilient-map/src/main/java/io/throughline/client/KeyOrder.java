@@ -4,6 +4,7 @@ import io.throughline.client.SideBySide.Refusal;
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.DirectRead;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.LockOwner;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -111,9 +112,9 @@ final class KeyOrder {
 
     /** Waits, for at most this long, until all writes have ended and all reads have started. */
     void awaitIdle(Duration atMost) {
-        long end = System.nanoTime() + atMost.toNanos();
+        Deadline end = Deadline.after(atMost);
         while ((!lines.isEmpty() || waitingByShard.values().stream().anyMatch(count -> count.get() > 0))
-                && System.nanoTime() - end < 0
+                && !end.hasPassed()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(1_000_000);
         }

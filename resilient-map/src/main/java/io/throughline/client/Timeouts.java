@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import io.throughline.mapstore.common.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,12 +28,11 @@ final class Timeouts {
     }
 
     private final Queue<Timeout> added = new ConcurrentLinkedQueue<>();
-    private final Thread sweeper = new Thread(this::sweepUntilClosed, "throughline-client-timeouts");
+    private final Thread sweeper = Daemons.unstarted("throughline-client-timeouts", this::sweepUntilClosed);
     private volatile boolean asleep;
     private volatile boolean closed;
 
     Timeouts() {
-        sweeper.setDaemon(true);
         sweeper.start();
     }
 

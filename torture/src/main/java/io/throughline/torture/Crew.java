@@ -1,5 +1,6 @@
 package io.throughline.torture;
 
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.torture.clients.Seat;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,11 +57,11 @@ final class Crew {
 
     /** Whether that was interrupted. */
     private boolean awaitWorkers() {
-        long deadline = System.nanoTime() + answeredWithin.toNanos();
+        Deadline deadline = Deadline.after(answeredWithin);
         boolean interrupted = false;
         for (Thread worker : workers.keySet()) {
             try {
-                worker.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())));
+                worker.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline.nanosLeft())));
             } catch (InterruptedException e) {
                 interrupted = true;
             }

@@ -1,5 +1,7 @@
 package io.throughline.torture;
 
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.torture.clients.Seat;
 import io.throughline.torture.clients.TortureClient;
 import io.throughline.torture.workload.Hands;
@@ -74,8 +76,7 @@ final class Scripts implements Stage {
 
     @Override
     public void play(String name, Runnable script) {
-        Thread thread = new Thread(script, name);
-        thread.setDaemon(true);
+        Thread thread = Daemons.unstarted(name, script);
         thread.setUncaughtExceptionHandler(
                 (same, crash) -> crashes.add("the script " + name + ", which threw " + crash));
         threads.add(thread);
@@ -84,9 +85,9 @@ final class Scripts implements Stage {
 
     /** Waits for the scripts, which have been told to stop. Returns those that have thrown or still wait for an answer, a line each. */
     List<String> end(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         for (Thread thread : threads) {
-            TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+            TimeUnit.NANOSECONDS.timedJoin(thread, deadline.nanosLeft());
         }
         return Stream.concat(
                         crashes.stream(),

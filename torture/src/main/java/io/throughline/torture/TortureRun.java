@@ -2,6 +2,7 @@ package io.throughline.torture;
 
 import io.throughline.admin.CurrentShards;
 import io.throughline.localpostgres.Progress;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.torture.clients.Children;
 import io.throughline.torture.clients.ClusterWatch;
 import io.throughline.torture.clients.InterceptorClient;
@@ -231,9 +232,9 @@ final class TortureRun {
     }
 
     private void work(RunClock clock, MetricsWatch metrics, BooleanSupplier goesOn) throws InterruptedException {
-        long deadline = System.nanoTime() + plan.length().toNanos();
+        Deadline deadline = Deadline.after(plan.length());
         long next = System.nanoTime();
-        while (System.nanoTime() - deadline < 0 && !stopped.getAsBoolean() && goesOn.getAsBoolean()) {
+        while (!deadline.hasPassed() && !stopped.getAsBoolean() && goesOn.getAsBoolean()) {
             if (System.nanoTime() - next > 0) {
                 next += TimeUnit.SECONDS.toNanos(SAY_EVERY_SECONDS);
                 say.accept(seconds(clock) + recorder.count() + " operations, " + metrics.combined()
@@ -253,9 +254,9 @@ final class TortureRun {
 
     /** What is not well even so; empty where all is. */
     private static List<String> awaitWell(Supplier<List<String>> health) throws InterruptedException {
-        long deadline = System.nanoTime() + LAST_RECOVERY.toNanos();
+        Deadline deadline = Deadline.after(LAST_RECOVERY);
         List<String> ailments = health.get();
-        while (!ailments.isEmpty() && System.nanoTime() - deadline < 0) {
+        while (!ailments.isEmpty() && !deadline.hasPassed()) {
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
             ailments = health.get();
         }

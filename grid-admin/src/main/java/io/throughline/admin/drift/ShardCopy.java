@@ -1,7 +1,7 @@
 package io.throughline.admin.drift;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.migration.OwnedGrid;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlReason;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.throughline.admin.drift;
 
-import io.throughline.mapstore.schema.Queries;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.schema.ShardSessions;
 import java.io.IOException;
 import java.io.InputStream;

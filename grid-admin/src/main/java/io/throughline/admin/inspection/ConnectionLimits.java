@@ -3,15 +3,14 @@ package io.throughline.admin.inspection;
 import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ConnectionNeeds;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -65,16 +64,14 @@ final class ConnectionLimits {
     }
 
     private static List<Limit> read(Connection connection, Durability durability) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(LIMITS)) {
-            row.next();
+        return Queries.plain(connection, LIMITS).one(row -> {
             List<Limit> limits = new ArrayList<>();
             limits.add(ofServer(row.getInt("most"), row.getInt("reserved"), durability));
             limits.add(of("ROLE", row.getString("rolname"), row.getInt("rolconnlimit")));
             limits.add(of("DATABASE", row.getString("datname"), row.getInt("datconnlimit")));
             limits.removeIf(limit -> limit.sessions() < 0); // -1 means that there is no limit.
             return limits;
-        }
+        });
     }
 
     private static Limit ofServer(int most, int reserved, Durability durability) {

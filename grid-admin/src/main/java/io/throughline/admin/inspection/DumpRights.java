@@ -1,12 +1,10 @@
 package io.throughline.admin.inspection;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -51,21 +49,15 @@ final class DumpRights {
 
     /** Any role other than the database's owner or an administrator may be an application's, so it only gets a remark. The grid's users get none. */
     static List<Finding> check(Connection member, String usersGroup, String where) throws SQLException {
-        List<Finding> findings = new ArrayList<>();
-        try (PreparedStatement statement = member.prepareStatement(LOCKED_OUT)) {
-            statement.setString(1, usersGroup);
-            ResultSet rows = statement.executeQuery();
-            while (rows.next()) {
-                String role = rows.getString(1);
-                findings.add(new Finding(
-                        rows.getBoolean(4) ? Level.BREAKS_PROMISE : Level.FINE,
-                        where,
-                        "dumps",
-                        "pg_dump fails for the role " + role + ", which can read all tables but the grid's."
-                                + " To let it dump this database, run there as the administrator: "
-                                + GRANTS.formatted(role, rows.getString(2), rows.getString(3))));
-            }
-        }
-        return findings;
+        return Queries.prepared(member, LOCKED_OUT, usersGroup).list(row -> {
+            String role = row.getString(1);
+            return new Finding(
+                    row.getBoolean(4) ? Level.BREAKS_PROMISE : Level.FINE,
+                    where,
+                    "dumps",
+                    "pg_dump fails for the role " + role + ", which can read all tables but the grid's."
+                            + " To let it dump this database, run there as the administrator: "
+                            + GRANTS.formatted(role, row.getString(2), row.getString(3)));
+        });
     }
 }

@@ -4,6 +4,7 @@ import io.throughline.admin.drift.DriftCheck;
 import io.throughline.admin.setup.UnfitServers;
 import io.throughline.admin.users.UsersCheck;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
@@ -28,7 +29,6 @@ import io.throughline.mapstore.schema.GridRecord;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.HostDiagnosis;
 import io.throughline.mapstore.schema.OwnTables;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.Refusals;
 import io.throughline.mapstore.schema.RouteVersions;
 import io.throughline.mapstore.schema.SchemaCheck;
@@ -38,7 +38,6 @@ import io.throughline.mapstore.shard.Archiving;
 import io.throughline.mapstore.shard.Pooler;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -367,16 +366,14 @@ public final class ServerCheck {
 
     private void lookAtOwner(String where, HostAndPort host, Credentials owner, Connection connection)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(MAY_MAKE_SCHEMAS)) {
-            statement.setString(1, owner.user());
-            if (!statement.executeQuery().next() && (purpose != Purpose.NEXT_START || lacksSchema(connection))) {
-                fault(
-                        where,
-                        "rights",
-                        "role " + owner.user() + " may not make schemas in database "
-                                + config.database().name() + ": GRANT CREATE ON DATABASE \""
-                                + config.database().name() + "\" TO \"" + owner.user() + "\"");
-            }
+        if (!Queries.prepared(connection, MAY_MAKE_SCHEMAS, owner.user()).hasRows()
+                && (purpose != Purpose.NEXT_START || lacksSchema(connection))) {
+            fault(
+                    where,
+                    "rights",
+                    "role " + owner.user() + " may not make schemas in database "
+                            + config.database().name() + ": GRANT CREATE ON DATABASE \""
+                            + config.database().name() + "\" TO \"" + owner.user() + "\"");
         }
         try (Connection login = as(owner).host(host).getConnection()) {
             login.isReadOnly();

@@ -1,10 +1,10 @@
 package io.throughline.admin.inspection;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
-import io.throughline.mapstore.schema.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.joining;
 
 import io.throughline.admin.setup.ReplicationState;
 import io.throughline.admin.setup.StandbyCheck;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.internal.Finding.Level;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import io.throughline.mapstore.shard.ShardFault;
 import io.throughline.mapstore.shard.ShardProbe;

@@ -1,5 +1,6 @@
 package io.throughline.admin.move;
 
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.ShardConfig;
@@ -41,7 +42,7 @@ public final class Claim implements AutoCloseable {
     private final CheckedCommit checks;
     private @Nullable Placement placement;
     private boolean settled;
-    private long nextSign = System.nanoTime();
+    private Deadline nextSign = Deadline.now();
 
     private Claim(GridConfig config, MigrationConfig owner, MoveOptions options) {
         this.options = options;
@@ -285,7 +286,7 @@ public final class Claim implements AutoCloseable {
     /** @param assignments continue the update of {@code throughline.move} */
     void show(boolean atOnce, String assignments, Object... parameters) throws SQLException {
         Retries.stopIfInterrupted();
-        if (atOnce || System.nanoTime() - nextSign >= 0) {
+        if (atOnce || nextSign.hasPassed()) {
             for (Session session : sessions.all()) {
                 transaction(
                         session,
@@ -294,7 +295,7 @@ public final class Claim implements AutoCloseable {
                                         + assignments,
                                 parameters));
             }
-            nextSign = System.nanoTime() + BETWEEN_SIGNS.toNanos();
+            nextSign = Deadline.after(BETWEEN_SIGNS);
         }
     }
 

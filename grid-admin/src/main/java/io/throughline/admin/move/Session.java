@@ -1,15 +1,14 @@
 package io.throughline.admin.move;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.statement.CheckedCommit;
 import io.throughline.mapstore.table.ChangeNotes;
 import io.throughline.mapstore.table.Sql;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,11 +37,6 @@ final class Session implements AutoCloseable {
 
     private static final String SEES_STANDBYS = "SELECT pg_has_role('pg_read_all_stats', 'usage')";
     private static final int BUFFER_BYTES = 64 << 10;
-
-    @FunctionalInterface
-    interface Reader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     @FunctionalInterface
     interface Call<T> {
@@ -149,17 +143,8 @@ final class Session implements AutoCloseable {
         }
     }
 
-    <T> List<T> query(String sql, Reader<T> reader, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = prepare(sql, parameters);
-                ResultSet rows = statement.executeQuery()) {
-            List<T> found = new ArrayList<>();
-            while (rows.next()) {
-                found.add(reader.read(rows));
-            }
-            return found;
-        } catch (SQLException failure) {
-            throw named(failure);
-        }
+    <T> List<T> query(String sql, Queries.RowMapper<T> mapper, Object... parameters) throws SQLException {
+        return call(open -> Queries.prepared(open, sql, parameters).list(mapper));
     }
 
     List<String> texts(String sql, Object... parameters) throws SQLException {

@@ -1,8 +1,7 @@
 package io.throughline.admin.move;
 
-import java.sql.ResultSet;
+import io.throughline.mapstore.common.Queries;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /** Finds old rows that break a {@code CHECK … NOT VALID}. The receiver would reject them, because a move inserts them there. */
@@ -29,13 +28,9 @@ final class UnvalidatedChecks {
     void require(String rows) throws SQLException {
         for (Check check : checks) {
             // A prepared statement would take an operator such as jsonb's ? for a parameter.
-            String key = source.call(connection -> {
-                try (Statement statement = connection.createStatement();
-                        ResultSet found = statement.executeQuery(
-                                "SELECT quote_literal(key)" + rows + " AND NOT (" + check.condition() + ") LIMIT 1")) {
-                    return found.next() ? found.getString(1) : "";
-                }
-            });
+            String breaking = "SELECT quote_literal(key)" + rows + " AND NOT (" + check.condition() + ") LIMIT 1";
+            String key = source.call(connection ->
+                    Queries.plain(connection, breaking).result(row -> row.next() ? row.getString(1) : ""));
             if (!key.isEmpty()) {
                 throw MoveException.refused(source.shard() + ": the key " + key + " in " + table.name()
                         + " breaks the constraint " + check.name()

@@ -1,12 +1,12 @@
 package io.throughline.admin.setup;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Administrator;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.shard.ShardConnections;

@@ -15,6 +15,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
@@ -27,7 +28,6 @@ import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.mapstore.migration.Publications;
 import io.throughline.mapstore.schema.GridTables;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.UserTables;
 import java.io.UncheckedIOException;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package io.throughline.admin.setup;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.schema.Pause;
-import io.throughline.mapstore.schema.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.throughline.admin.setup;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.schema.Pause;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import java.time.Duration;
 import java.util.ArrayList;

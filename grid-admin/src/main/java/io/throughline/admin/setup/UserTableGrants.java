@@ -1,11 +1,11 @@
 package io.throughline.admin.setup;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.migration.FeedTriggers;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.UserTables;

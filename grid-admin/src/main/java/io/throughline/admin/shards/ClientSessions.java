@@ -1,6 +1,8 @@
 package io.throughline.admin.shards;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
@@ -10,7 +12,6 @@ import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.routing.RoutesTable;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.Pause;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.shard.EarlierSessions;
@@ -94,9 +95,9 @@ record ClientSessions(
 
     private static void await(Connection connection, ShardSessions.Work<Boolean> condition, String otherwise)
             throws SQLException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        Deadline end = Deadline.after(PATIENCE);
         while (!condition.on(connection)) {
-            if (System.nanoTime() - end > 0 || !Pause.of(PAUSE)) {
+            if (end.hasPassed() || !Pause.of(PAUSE)) {
                 throw new SQLException(otherwise, "57014");
             }
         }

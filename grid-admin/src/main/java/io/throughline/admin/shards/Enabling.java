@@ -1,6 +1,8 @@
 package io.throughline.admin.shards;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.migration.OwnedGrid;
@@ -10,7 +12,6 @@ import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.schema.GridRecord;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.Pause;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.table.InterceptorMarks;
 import java.sql.Connection;
@@ -135,7 +136,7 @@ public final class Enabling {
 
     private void install(Connection owner, String shard, Placement first) throws SQLException {
         Queries.execute(owner, FENCE_THE_DEAD);
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        Deadline end = Deadline.after(PATIENCE);
         while (true) {
             try {
                 owner.setAutoCommit(false);
@@ -154,7 +155,7 @@ public final class Enabling {
                             e);
                 }
                 owner.rollback();
-                if (System.nanoTime() - end > 0 || !Pause.of(BETWEEN_TRIES)) {
+                if (end.hasPassed() || !Pause.of(BETWEEN_TRIES)) {
                     throw new StartRefusedException(
                             shard
                                     + ": another session, such as pg_dump or VACUUM, keeps one of the grid's tables locked. "

@@ -1,6 +1,7 @@
 package io.throughline.admin.shards;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.MigrationConfig;
 import io.throughline.mapstore.config.TableShape;
@@ -11,7 +12,6 @@ import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.schema.GridAgreement;
 import io.throughline.mapstore.schema.GridRecord;
 import io.throughline.mapstore.schema.GridTables;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.Refusals;
 import io.throughline.mapstore.schema.RouteVersions;
 import io.throughline.mapstore.schema.ShardSessions;

@@ -1,13 +1,14 @@
 package io.throughline.admin.shards;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.migration.OwnedGrid;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.Pause;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.UserTables;
 import java.sql.Connection;
@@ -82,9 +83,9 @@ public final class ShardRemoval {
 
     /** Members fence themselves there. One that somebody else had fenced would end its process. */
     public static void awaitMembers(GridConfig config, ShardConfig shard) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        Deadline end = Deadline.after(PATIENCE);
         for (List<String> members = members(config, shard); !members.isEmpty(); members = members(config, shard)) {
-            if (System.nanoTime() - end > 0 || !Pause.of(PAUSE)) {
+            if (end.hasPassed() || !Pause.of(PAUSE)) {
                 throw new StartRefusedException(
                         shard.name() + " is removed, but the members at " + String.join(", ", members)
                                 + " still use it, so keep its servers running. See whether their throughline.yaml has a table of yours there, and run this command again.");

@@ -1,8 +1,8 @@
 package io.throughline.admin.users;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserGroup;
-import io.throughline.mapstore.schema.Queries;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.throughline.admin.users;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.grants.MapColumns;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.TableName;
 import io.throughline.mapstore.schema.UserTableCatalog;
 import java.sql.Connection;

@@ -2,6 +2,7 @@ package io.throughline.admin.users;
 
 import io.throughline.admin.setup.ServerPreparation;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Secret;
@@ -12,7 +13,6 @@ import io.throughline.mapstore.grants.Grants;
 import io.throughline.mapstore.grants.GrantsQuery;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.migration.OwnedGrid;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package io.throughline.admin.users;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
@@ -11,7 +12,6 @@ import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.UserGroup;
 import io.throughline.mapstore.grants.Grants;
 import io.throughline.mapstore.grants.GrantsQuery;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.shard.ShardConnections;
 import io.throughline.mapstore.shard.ShardPrimary;

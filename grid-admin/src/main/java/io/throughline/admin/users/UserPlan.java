@@ -2,6 +2,7 @@ package io.throughline.admin.users;
 
 import io.throughline.admin.setup.ServerPreparation;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
@@ -10,7 +11,6 @@ import io.throughline.mapstore.config.UserGroup;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.grants.GrantsQuery;
 import io.throughline.mapstore.grants.MapColumns;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.UserTables;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

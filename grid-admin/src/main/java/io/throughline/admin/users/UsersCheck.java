@@ -2,6 +2,7 @@ package io.throughline.admin.users;
 
 import io.throughline.admin.setup.ServerChange;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.HostAndPort;
@@ -12,7 +13,6 @@ import io.throughline.mapstore.grants.CallerDependence;
 import io.throughline.mapstore.grants.Grants;
 import io.throughline.mapstore.grants.GrantsQuery;
 import io.throughline.mapstore.internal.Finding;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.UserTableCatalog;
 import io.throughline.mapstore.schema.UserTables;

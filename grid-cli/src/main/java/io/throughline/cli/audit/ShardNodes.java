@@ -5,6 +5,7 @@ import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.shards.NodeStatements;
 import io.throughline.cli.shards.ReplicationPosition;
 import io.throughline.cli.shards.ServerErrors;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.sql.Connection;
@@ -71,14 +72,14 @@ final class ShardNodes implements AutoCloseable {
 
     /** Asks the primary, and again where that failed: a new primary may be on its way. */
     <T> T onPrimary(Query<T> query) throws SQLException {
-        long deadline = System.nanoTime() + FAILOVER.toNanos();
+        Deadline deadline = Deadline.after(FAILOVER);
         while (true) {
             try {
                 return query.ask(primary());
             } catch (SQLException e) {
                 close();
                 if (ServerErrors.isLasting(e)
-                        || System.nanoTime() - deadline > 0
+                        || deadline.hasPassed()
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
@@ -114,7 +115,7 @@ final class ShardNodes implements AutoCloseable {
     }
 
     private <T> Optional<T> askPatiently(HostAndPort host, String name, ReplicationPosition position, Query<T> query) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         while (true) {
             String reason;
             long pause = REPLAY_NANOS;
@@ -133,7 +134,7 @@ final class ShardNodes implements AutoCloseable {
                 pause = RECONNECT_NANOS;
                 forget(host);
             }
-            if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+            if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
                 leftOut.put(name, reason);
                 return Optional.empty();
             }

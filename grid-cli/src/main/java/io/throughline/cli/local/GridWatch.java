@@ -2,6 +2,7 @@ package io.throughline.cli.local;
 
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Progress;
+import io.throughline.mapstore.common.Daemons;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,11 +26,8 @@ public final class GridWatch implements AutoCloseable {
     private final Map<String, MemberWatch> watches = new HashMap<>();
     private final Set<String> ignored = new HashSet<>();
     private int looks;
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "grid-watch");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("grid-watch"));
 
     /** @param remember brings grid.json up to date */
     public GridWatch(GridParts grid, Runnable remember, Progress progress) {

@@ -5,6 +5,7 @@ import io.throughline.cli.folder.MemberProcesses;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localmembers.ProcessIdentity;
+import io.throughline.mapstore.common.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +35,9 @@ public final class LeftOverMembers {
             member.resume();
             member.terminate();
         }
-        long deadline = System.nanoTime() + IN_ORDER.toNanos();
+        Deadline deadline = Deadline.after(IN_ORDER);
         for (ProcessIdentity member : members) {
-            if (!member.awaitEnd(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())))) {
+            if (!member.awaitEnd(Duration.ofNanos(Math.max(1, deadline.nanosLeft())))) {
                 kill(member);
             }
         }

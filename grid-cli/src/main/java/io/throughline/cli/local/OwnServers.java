@@ -13,13 +13,12 @@ import io.throughline.localpostgres.LocalShardsConfig;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Secrets;
 import io.throughline.localpostgres.Shard;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -176,14 +175,7 @@ public final class OwnServers implements AutoCloseable {
     }
 
     private static List<String> column(Connection connection, String query) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            while (rows.next()) {
-                values.add(rows.getString(1));
-            }
-        }
-        return values;
+        return Queries.plain(connection, query).list(row -> row.getString(1));
     }
 
     private HostAndPort primaryOf(String name) {

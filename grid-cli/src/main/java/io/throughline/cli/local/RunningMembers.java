@@ -11,6 +11,7 @@ import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localmembers.MemberState;
 import io.throughline.localpostgres.Progress;
 import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.member.init.SecureFolder;
 import io.throughline.member.pages.GridLogin;
@@ -119,14 +120,14 @@ public final class RunningMembers {
 
     /** @param look for a moment only, so that a Ctrl-C needn't wait for a member that takes its time */
     private MemberProcess await(int index, UnaryOperator<MemberProcess> look, Runnable goOn) {
-        long deadline = System.nanoTime() + config.startTimeout().toNanos();
+        Deadline deadline = Deadline.after(config.startTimeout());
         while (true) {
             MemberProcess member = Objects.requireNonNull(processes.get(index));
             try {
                 return look.apply(member);
             } catch (MemberNotReadyException e) {
                 if (startEndedAgain()) {
-                    deadline = System.nanoTime() + config.startTimeout().toNanos();
+                    deadline = Deadline.after(config.startTimeout());
                 } else if (member.isAlive()) {
                     giveUpAfter(deadline, e);
                 }
@@ -165,8 +166,8 @@ public final class RunningMembers {
         }
     }
 
-    private void giveUpAfter(long deadline, MemberNotReadyException lastLook) {
-        if (System.nanoTime() - deadline > 0) {
+    private void giveUpAfter(Deadline deadline, MemberNotReadyException lastLook) {
+        if (deadline.hasPassed()) {
             throw new CommandFailed(
                     ExitCode.FAILED,
                     "Given up after " + config.startTimeout().toSeconds() + " s; the last look: "

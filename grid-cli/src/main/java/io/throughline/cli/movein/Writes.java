@@ -3,6 +3,7 @@ package io.throughline.cli.movein;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.throughline.cli.client.Failure;
 import io.throughline.cli.terminal.CommandFailed;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.internal.Serialized;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ record Writes(int inFlight, Duration retryFor) {
 
     /** @throws CommandFailed if a write has failed for longer than {@code retryFor} */
     void run(List<Write> writes, Tally tally) {
-        long deadline = System.nanoTime() + retryFor.toNanos();
+        Deadline deadline = Deadline.after(retryFor);
         List<Write> due = writes;
         for (int width = inFlight; !due.isEmpty(); width = Math.max(1, width / 2)) {
             List<CompletableFuture<Tally.Kind>> answers = send(due, width);
@@ -40,7 +41,7 @@ record Writes(int inFlight, Duration retryFor) {
                 Write write = due.get(index);
                 try {
                     tally.add(answers.get(index).join(), write.key(), "");
-                    deadline = System.nanoTime() + retryFor.toNanos();
+                    deadline = Deadline.after(retryFor);
                 } catch (CompletionException e) {
                     Failure failure = Failure.of(Objects.requireNonNullElse(e.getCause(), e));
                     if (failure.isDenial()) {
@@ -54,7 +55,7 @@ record Writes(int inFlight, Duration retryFor) {
                 }
             }
             if (last != null) {
-                if (System.nanoTime() - deadline > 0) {
+                if (deadline.hasPassed()) {
                     throw last;
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());

@@ -1,6 +1,8 @@
 package io.throughline.cli.shards;
 
 import io.throughline.admin.CurrentShards;
+import io.throughline.mapstore.common.Deadline;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
@@ -9,7 +11,6 @@ import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.table.entries.SharedTable;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -47,10 +48,10 @@ public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread)
         if (config.patterns().isEmpty()) {
             return declaredIn(config);
         }
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         ExistingMaps found = findOnce(config, patience);
         while (found.unread().containsKey(RECEIVER)
-                && System.nanoTime() - deadline < 0
+                && !deadline.hasPassed()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(PAUSE_NANOS);
             found = findOnce(CurrentShards.of(config), patience);
@@ -86,10 +87,10 @@ public record ExistingMaps(List<GridMapConfig> maps, Map<String, String> unread)
                     .map(pattern -> new SharedTable(pattern.schema()))
                     .toList();
             primary.setAutoCommit(false);
-            try (Statement statement = primary.createStatement()) {
-                statement.execute(Share.oneSnapshotOf(
-                        String.join(", ", tables.stream().map(SharedTable::name).toList())));
-            }
+            Queries.execute(
+                    primary,
+                    Share.oneSnapshotOf(String.join(
+                            ", ", tables.stream().map(SharedTable::name).toList())));
             for (SharedTable table : tables) {
                 names.addAll(table.maps(primary));
             }

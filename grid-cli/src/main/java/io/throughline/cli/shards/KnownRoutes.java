@@ -3,6 +3,7 @@ package io.throughline.cli.shards;
 import io.throughline.admin.CurrentShards;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.hazelcast.access.KeyPartition;
@@ -81,7 +82,7 @@ public final class KnownRoutes {
     }
 
     private Placement ofAnyShard() {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         while (true) {
             List<SQLException> failures = new ArrayList<>();
             for (ShardConfig shard : config().shards()) {
@@ -147,7 +148,7 @@ public final class KnownRoutes {
     }
 
     private <T> List<T> insist(Table table, Share share, Reading<T> reading) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         while (true) {
             try {
                 return List.of(reading.of(share));
@@ -162,8 +163,8 @@ public final class KnownRoutes {
         }
     }
 
-    private static boolean pausesBefore(long deadline) {
-        if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+    private static boolean pausesBefore(Deadline deadline) {
+        if (deadline.hasPassed() || Thread.currentThread().isInterrupted()) {
             return false;
         }
         LockSupport.parkNanos(PAUSE_NANOS);

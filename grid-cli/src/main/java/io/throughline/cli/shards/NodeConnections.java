@@ -3,6 +3,7 @@ package io.throughline.cli.shards;
 import io.throughline.admin.Poolers;
 import io.throughline.admin.Primaries;
 import io.throughline.admin.ShardRecords;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.DatabaseConfig;
 import io.throughline.mapstore.config.GridConfig;
@@ -44,13 +45,13 @@ public record NodeConnections(GridConfig config, ShardRecords records) {
 
     /** Waits for a primary while a shard has none, as in a failover. */
     public Connection primary(ShardConfig shard, int answerSeconds, Duration patience) throws SQLException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         while (true) {
             try {
                 return primary(shard, answerSeconds);
             } catch (SQLException e) {
                 if (ServerErrors.isLasting(e)
-                        || System.nanoTime() - deadline > 0
+                        || deadline.hasPassed()
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }

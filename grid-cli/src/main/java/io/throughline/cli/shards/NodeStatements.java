@@ -3,6 +3,7 @@ package io.throughline.cli.shards;
 import io.throughline.admin.Inspection;
 import io.throughline.cli.shards.NodeState.Role;
 import io.throughline.cli.shards.NodeState.Standby;
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,19 +37,12 @@ public final class NodeStatements {
     private NodeStatements() {}
 
     public static Role role(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(ROLE)) {
-            row.next();
-            return row.getBoolean(1) ? Role.STANDBY : Role.PRIMARY;
-        }
+        return Queries.plain(connection, ROLE).one(row -> row.getBoolean(1) ? Role.STANDBY : Role.PRIMARY);
     }
 
     static String startedAt(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT pg_postmaster_start_time()::text")) {
-            row.next();
-            return row.getString(1);
-        }
+        return Queries.plain(connection, "SELECT pg_postmaster_start_time()::text")
+                .one(row -> row.getString(1));
     }
 
     /** Returns as much as the server tells: the standbys with their lag, without it, or none. */
@@ -89,10 +83,6 @@ public final class NodeStatements {
     }
 
     static boolean isReadByMembers(Connection standby) throws SQLException {
-        try (Statement statement = standby.createStatement();
-                ResultSet row = statement.executeQuery(MEMBERS)) {
-            row.next();
-            return row.getBoolean(1);
-        }
+        return Queries.plain(standby, MEMBERS).one(row -> row.getBoolean(1));
     }
 }

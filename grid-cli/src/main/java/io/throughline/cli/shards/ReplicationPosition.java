@@ -1,11 +1,11 @@
 package io.throughline.cli.shards;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
 import java.util.Optional;
 
 /**
@@ -36,10 +36,10 @@ public record ReplicationPosition(long timeline, String position) {
         if (NodeStatements.role(connection) == NodeState.Role.STANDBY) {
             return Optional.empty();
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(OF_PRIMARY)) {
-            row.next();
-            return Optional.of(new ReplicationPosition(Long.parseLong(row.getString(1), 0, 8, 16), row.getString(2)));
+        try {
+            return Queries.plain(connection, OF_PRIMARY)
+                    .one(row -> Optional.of(
+                            new ReplicationPosition(Long.parseLong(row.getString(1), 0, 8, 16), row.getString(2))));
         } catch (SQLException e) {
             if (ServerErrors.isNotAvailable(e)) {
                 return Optional.of(UNKNOWN);

@@ -4,6 +4,7 @@ import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.terminal.Sentence;
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Right;
@@ -12,8 +13,6 @@ import io.throughline.mapstore.config.UserGroup;
 import io.throughline.mapstore.config.UserTableConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -82,13 +81,7 @@ public record RightsCheck(GridConfig config) {
 
     private static boolean holds(Connection primary, String query, String object, String privilege)
             throws SQLException {
-        try (PreparedStatement statement = primary.prepareStatement(query)) {
-            statement.setString(1, object);
-            statement.setString(2, privilege);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() && row.getBoolean(1);
-            }
-        }
+        return Queries.prepared(primary, query, object, privilege).result(row -> row.next() && row.getBoolean(1));
     }
 
     private CommandFailed lacks(String missing, ShardConfig shard) {

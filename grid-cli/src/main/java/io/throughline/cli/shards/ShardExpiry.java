@@ -2,12 +2,12 @@ package io.throughline.cli.shards;
 
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.Table;
 import io.throughline.mapstore.table.Table.Trait;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -61,13 +61,11 @@ public final class ShardExpiry {
     }
 
     private static boolean hasLifetimes(Connection connection, Table table) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(
-                "SELECT FROM pg_attribute WHERE attrelid = ?::regclass AND attname = 'max_idle_ms'")) {
-            statement.setString(1, table.name());
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next();
-            }
-        }
+        return Queries.prepared(
+                        connection,
+                        "SELECT FROM pg_attribute WHERE attrelid = ?::regclass AND attname = 'max_idle_ms'",
+                        table.name())
+                .hasRows();
     }
 
     private static Duration ahead(Connection connection) throws SQLException {

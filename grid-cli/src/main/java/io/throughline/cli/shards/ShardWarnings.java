@@ -3,13 +3,12 @@ package io.throughline.cli.shards;
 import io.throughline.admin.ShardRecords;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.table.InterceptorMarks;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -60,13 +59,8 @@ public final class ShardWarnings {
     private static Optional<String> otherSchemas(Connection primary, GridConfig config) throws SQLException {
         Object[] declared =
                 config.createdTables().stream().map(GridMapConfig::schema).toArray();
-        try (PreparedStatement statement = primary.prepareStatement(OTHER_TABLES)) {
-            statement.setArray(1, primary.createArrayOf("text", declared));
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                return Optional.ofNullable(row.getString(1));
-            }
-        }
+        return Queries.prepared(primary, OTHER_TABLES, primary.createArrayOf("text", declared))
+                .one(row -> Optional.ofNullable(row.getString(1)));
     }
 
     private static Optional<String> askAny(GridConfig config, List<ShardConfig> shards, Question question) {

@@ -3,16 +3,15 @@ package io.throughline.cli.shards;
 import io.throughline.admin.Inspection;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.config.UserTableConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Reads the types of a table's columns from PostgreSQL's catalog, down to their innermost parts. Stateless. */
@@ -56,35 +55,22 @@ public final class TypeCatalog {
 
     /** @param relation the name or the oid of a table or of a composite type's relation */
     public static Map<String, SqlType> columnsOf(Connection connection, String relation) throws SQLException {
-        Map<String, SqlType> columns = new LinkedHashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(FIELDS)) {
-            statement.setString(1, relation);
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    columns.put(row.getString(1), type(connection, row.getLong(2), row.getInt(3)));
-                }
-            }
-        }
-        return columns;
+        return Queries.prepared(connection, FIELDS, relation)
+                .byName(row -> type(connection, row.getLong(2), row.getInt(3)));
     }
 
     private static SqlType type(Connection connection, long oid, int modifier) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(TYPE)) {
-            statement.setInt(1, modifier);
-            statement.setLong(2, oid);
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                long part = row.getLong("part");
-                return switch (row.getString("sort")) {
-                    case "d" -> type(connection, part, row.getInt("typtypmod"));
-                    case "a" -> new SqlType.ArrayOf(type(connection, part, modifier));
-                    case "r" -> new SqlType.RangeOf(type(connection, part, -1), false);
-                    case "m" -> new SqlType.RangeOf(type(connection, part, -1), true);
-                    case "c" -> new SqlType.Composite(columnsOf(connection, row.getString("typrelid")));
-                    default -> row.getBoolean("short_numeric") ? SqlType.Special.SHORT_NUMERIC : baseType(row);
-                };
-            }
-        }
+        return Queries.prepared(connection, TYPE, modifier, oid).one(row -> {
+            long part = row.getLong("part");
+            return switch (row.getString("sort")) {
+                case "d" -> type(connection, part, row.getInt("typtypmod"));
+                case "a" -> new SqlType.ArrayOf(type(connection, part, modifier));
+                case "r" -> new SqlType.RangeOf(type(connection, part, -1), false);
+                case "m" -> new SqlType.RangeOf(type(connection, part, -1), true);
+                case "c" -> new SqlType.Composite(columnsOf(connection, row.getString("typrelid")));
+                default -> row.getBoolean("short_numeric") ? SqlType.Special.SHORT_NUMERIC : baseType(row);
+            };
+        });
     }
 
     private static SqlType baseType(ResultSet row) throws SQLException {

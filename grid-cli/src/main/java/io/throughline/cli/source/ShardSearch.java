@@ -3,6 +3,7 @@ package io.throughline.cli.source;
 import io.throughline.admin.CurrentShards;
 import io.throughline.cli.terminal.CommandFailed;
 import io.throughline.cli.terminal.ExitCode;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +20,7 @@ public final class ShardSearch {
     /** If a shard stays silent, the answers of the others count. If none answers, the file's shards are returned. */
     public static GridConfig current(GridConfig file) {
         CompletableFuture<GridConfig> found = CompletableFuture.supplyAsync(() -> CurrentShards.of(file), search -> {
-            Thread thread = new Thread(search, "shard-search");
-            thread.setDaemon(true);
-            thread.start();
+            Thread thread = Daemons.start("shard-search", search);
             // An interrupted search returns what it has found so far.
             CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS)
                     .execute(thread::interrupt);

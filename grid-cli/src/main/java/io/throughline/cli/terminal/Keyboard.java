@@ -1,5 +1,6 @@
 package io.throughline.cli.terminal;
 
+import io.throughline.mapstore.common.Deadline;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,11 +32,11 @@ public final class Keyboard implements AutoCloseable {
 
     /** Waits until one of these keys is pressed or the time is over, and returns whether one was. */
     public boolean await(String keys, Duration time) throws InterruptedException {
-        long deadline = System.nanoTime() + time.toNanos();
+        Deadline deadline = Deadline.after(time);
         // Each time, because a shell puts its own settings back when the user suspends the command.
         if (takeKeys()) {
             try (InputStream terminal = new FileInputStream(Stty.TERMINAL)) {
-                while (System.nanoTime() - deadline < 0) {
+                while (!deadline.hasPassed()) {
                     if (terminal.available() == 0 || !isInForeground()) {
                         Thread.sleep(POLL_MILLIS);
                     } else if (keys.indexOf(terminal.read()) >= 0) {
@@ -46,7 +47,7 @@ public final class Keyboard implements AutoCloseable {
                 // The rest of the time is waited for below.
             }
         }
-        TimeUnit.NANOSECONDS.sleep(deadline - System.nanoTime());
+        TimeUnit.NANOSECONDS.sleep(deadline.nanosLeft());
         return false;
     }
 

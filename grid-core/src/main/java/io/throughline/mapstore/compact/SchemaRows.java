@@ -1,10 +1,9 @@
 package io.throughline.mapstore.compact;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -17,15 +16,9 @@ public final class SchemaRows {
 
     /** Returns the rows as they are. Nothing checks here that an id fits its schema. */
     public static List<CompactSchema> read(Connection connection) throws SQLException {
-        List<CompactSchema> schemas = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(
-                        "SELECT id, type_name, field_names, field_kinds FROM " + TABLE + " ORDER BY id");
-                ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                schemas.add(new CompactSchema(rows.getLong(1), rows.getString(2), texts(rows, 3), texts(rows, 4)));
-            }
-        }
-        return schemas;
+        return Queries.prepared(
+                        connection, "SELECT id, type_name, field_names, field_kinds FROM " + TABLE + " ORDER BY id")
+                .list(row -> new CompactSchema(row.getLong(1), row.getString(2), texts(row, 3), texts(row, 4)));
     }
 
     private static List<String> texts(ResultSet row, int index) throws SQLException {

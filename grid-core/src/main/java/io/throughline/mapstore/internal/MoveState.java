@@ -1,9 +1,8 @@
 package io.throughline.mapstore.internal;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,26 +45,19 @@ public record MoveState(
 
     /** Every role may call this, also before {@code shards enable}. */
     public static Optional<MoveState> read(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            try (ResultSet exists =
-                    statement.executeQuery("SELECT WHERE to_regclass('throughline.move') IS NOT NULL")) {
-                if (!exists.next()) {
-                    return Optional.empty();
-                }
-            }
-            try (ResultSet row = statement.executeQuery(READ)) {
-                return row.next()
-                        ? Optional.of(new MoveState(
-                                row.getString(1),
-                                row.getString(2),
-                                List.of((Integer[]) row.getArray(3).getArray()),
-                                Phase.valueOf(row.getString(4)),
-                                row.getLong(5),
-                                row.getLong(6),
-                                Duration.ofMillis(row.getLong(7))))
-                        : Optional.empty();
-            }
+        if (!Queries.plain(connection, "SELECT WHERE to_regclass('throughline.move') IS NOT NULL")
+                .hasRows()) {
+            return Optional.empty();
         }
+        return Queries.plain(connection, READ)
+                .first(row -> new MoveState(
+                        row.getString(1),
+                        row.getString(2),
+                        List.of((Integer[]) row.getArray(3).getArray()),
+                        Phase.valueOf(row.getString(4)),
+                        row.getLong(5),
+                        row.getLong(6),
+                        Duration.ofMillis(row.getLong(7))));
     }
 
     public boolean isAbandoned() {

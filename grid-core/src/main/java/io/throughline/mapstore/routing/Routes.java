@@ -1,11 +1,9 @@
 package io.throughline.mapstore.routing;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -46,18 +44,12 @@ public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) 
 
     /** Returns the rows unchecked, for callers that compare the shards with each other and explain what is wrong. */
     public static List<ShardMapRow> readRows(Connection connection) throws SQLException {
-        List<ShardMapRow> found = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(QUERY)) {
-            while (rows.next()) {
-                List<Integer> partitions = Arrays.stream(
-                                (Short[]) rows.getArray(3).getArray())
-                        .map(Short::intValue)
-                        .toList();
-                found.add(new ShardMapRow(rows.getString(1), rows.getInt(2), partitions));
-            }
-        }
-        return found;
+        return Queries.plain(connection, QUERY).list(row -> {
+            List<Integer> partitions = Arrays.stream((Short[]) row.getArray(3).getArray())
+                    .map(Short::intValue)
+                    .toList();
+            return new ShardMapRow(row.getString(1), row.getInt(2), partitions);
+        });
     }
 
     /** @throws IndexOutOfBoundsException if there is no such partition */
@@ -73,10 +65,7 @@ public record Routes(ShardMap shardMap, Map<String, String> shardsOfUserTables) 
     }
 
     public static boolean hasPlainNotice(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(
-                        "SELECT FROM throughline.shard_map WHERE shard = '" + PLAIN_NOTICE + "'")) {
-            return row.next();
-        }
+        return Queries.plain(connection, "SELECT FROM throughline.shard_map WHERE shard = '" + PLAIN_NOTICE + "'")
+                .hasRows();
     }
 }

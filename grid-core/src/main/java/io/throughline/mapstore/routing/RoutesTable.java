@@ -1,12 +1,12 @@
 package io.throughline.mapstore.routing;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,17 +47,15 @@ public final class RoutesTable {
     }
 
     private static Optional<Placement> read(Connection connection, String table) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            try (ResultSet exists = statement.executeQuery("SELECT WHERE to_regclass('" + table + "') IS NOT NULL")) {
-                if (!exists.next()) {
-                    return Optional.empty();
-                }
-            }
-            try (ResultSet row = statement.executeQuery("SELECT " + COLUMNS + " FROM " + table)) {
-                return row.next() ? Optional.of(placement(row)) : Optional.empty();
-            } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
-                throw new SQLException(table + " is damaged: " + damaged.getMessage(), "XX001", damaged);
-            }
+        if (!Queries.plain(connection, "SELECT WHERE to_regclass('" + table + "') IS NOT NULL")
+                .hasRows()) {
+            return Optional.empty();
+        }
+        try {
+            return Queries.plain(connection, "SELECT " + COLUMNS + " FROM " + table)
+                    .first(RoutesTable::placement);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
+            throw new SQLException(table + " is damaged: " + damaged.getMessage(), "XX001", damaged);
         }
     }
 
@@ -143,11 +141,7 @@ public final class RoutesTable {
      * @return false if the shard has that version neither as its own nor prepared
      */
     public static boolean adopt(Connection connection, Placement next) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("SELECT throughline.adopt_routes(?)")) {
-            statement.setObject(1, next.id());
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() && row.getBoolean(1);
-            }
-        }
+        return Queries.prepared(connection, "SELECT throughline.adopt_routes(?)", next.id())
+                .result(row -> row.next() && row.getBoolean(1));
     }
 }

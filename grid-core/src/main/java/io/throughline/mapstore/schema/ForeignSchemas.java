@@ -1,10 +1,9 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +42,7 @@ public final class ForeignSchemas {
     }
 
     private static String foreignTables(Connection connection, String schema) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(TABLES)) {
-            statement.setString(1, schema);
-            statement.setString(2, GridTables.HISTORY);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() ? row.getString(1) : "";
-            }
-        }
+        return Queries.prepared(connection, TABLES, schema, GridTables.HISTORY)
+                .result(row -> row.next() ? row.getString(1) : "");
     }
 }

@@ -2,6 +2,7 @@ package io.throughline.mapstore.schema;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.RoutesTable;

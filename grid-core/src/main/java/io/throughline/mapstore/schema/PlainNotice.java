@@ -1,5 +1,6 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.routing.Routes;

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.routing.Placement;
@@ -53,11 +54,8 @@ public final class StoredShards {
 
     /** Returns the newest routes of the shards that answer. It asks all at once, and does not wait for a removed shard. */
     public Optional<Placement> routes() {
-        CompletionService<Map.Entry<String, GridRecord>> answers = new ExecutorCompletionService<>(task -> {
-            Thread thread = new Thread(task, "throughline-shard-search");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        CompletionService<Map.Entry<String, GridRecord>> answers =
+                new ExecutorCompletionService<>(Daemons.threadPerTask("throughline-shard-search"));
         Set<String> asked = new HashSet<>();
         Map<String, GridRecord> records = new HashMap<>();
         while (true) {

@@ -1,15 +1,12 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.table.entries.SharedTable;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,16 +55,7 @@ record StrandedRows(List<String> refusals, List<String> warnings) {
     }
 
     private static Map<String, Boolean> tables(Connection connection) throws SQLException {
-        Map<String, Boolean> tables = new LinkedHashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(TABLES)) {
-            statement.setString(1, GridTables.HISTORY);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    tables.put(rows.getString(1), rows.getBoolean(2));
-                }
-            }
-        }
-        return tables;
+        return Queries.prepared(connection, TABLES, GridTables.HISTORY).byName(row -> row.getBoolean(2));
     }
 
     private void checkShared(Connection connection, SharedTable table, GridConfig config) throws SQLException {
@@ -95,11 +83,9 @@ record StrandedRows(List<String> refusals, List<String> warnings) {
     /** A single map's table does not record the map's name. It is the schema's name unless the file gave the map another schema. */
     private void checkUnused(Connection connection, String schema, GridConfig config) throws SQLException {
         String table = "\"" + schema.replace("\"", "\"\"") + "\".entries";
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT FROM " + table + " WHERE value IS NOT NULL LIMIT 1")) {
-            if (!row.next()) {
-                return;
-            }
+        if (!Queries.plain(connection, "SELECT FROM " + table + " WHERE value IS NOT NULL LIMIT 1")
+                .hasRows()) {
+            return;
         }
         String unused = table + " has rows, but no map in " + config.file() + " uses it. ";
         String wayOut = " Declare the map by its name again, or move the rows and drop the schema"

@@ -2,13 +2,11 @@ package io.throughline.mapstore.schema;
 
 import static java.util.stream.Collectors.joining;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -172,32 +170,17 @@ final class TableCheck {
     }
 
     private Map<String, String> columns(Connection connection, String relation) throws SQLException {
-        Map<String, String> columns = new LinkedHashMap<>();
-        try (PreparedStatement statement = connection.prepareStatement(COLUMNS)) {
-            statement.setString(1, schema);
-            statement.setString(2, relation);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    columns.put(rows.getString(1), rows.getString(2));
-                }
-            }
-        }
-        return columns;
+        return Queries.prepared(connection, COLUMNS, schema, relation).byName(row -> row.getString(2));
     }
 
     private List<String> missingRights(Connection connection) throws SQLException {
-        List<String> missing = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(MISSING_RIGHTS)) {
-            statement.setString(1, schema);
-            statement.setArray(2, connection.createArrayOf("text", rights.toArray()));
-            statement.setString(3, schema);
-            statement.setString(4, table);
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    missing.add(rows.getString(1));
-                }
-            }
-        }
-        return missing;
+        return Queries.prepared(
+                        connection,
+                        MISSING_RIGHTS,
+                        schema,
+                        connection.createArrayOf("text", rights.toArray()),
+                        schema,
+                        table)
+                .list(row -> row.getString(1));
     }
 }

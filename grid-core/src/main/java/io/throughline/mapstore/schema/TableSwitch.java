@@ -1,11 +1,10 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.shard.EarlierSessions;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,9 +72,8 @@ public record TableSwitch(GridConfig config) {
     }
 
     private static @Nullable String running(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(RUNNING);
-                ResultSet row = statement.executeQuery()) {
-            return row.next() ? row.getString(1) : null;
-        }
+        return Queries.prepared(connection, RUNNING)
+                .first(row -> row.getString(1))
+                .orElse(null);
     }
 }

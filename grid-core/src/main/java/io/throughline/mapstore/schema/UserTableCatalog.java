@@ -1,5 +1,6 @@
 package io.throughline.mapstore.schema;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.config.TableShape.BaseType;
 import io.throughline.mapstore.config.TableShape.Kind;
@@ -7,7 +8,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -167,34 +167,26 @@ public record UserTableCatalog(Relation relation, List<Attribute> attributes) {
     }
 
     private static List<Attribute> attributes(Connection connection, Relation relation) throws SQLException {
-        List<Attribute> attributes = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(ATTRIBUTES)) {
-            statement.setLong(1, relation.oid());
-            try (ResultSet row = statement.executeQuery()) {
-                while (row.next()) {
-                    Kind kind = kindOf(row.getString(3));
-                    // In JSON, the arrays inside an array of documents could not be told from its own dimensions.
-                    boolean asText = kind == Kind.JSON && row.getBoolean(4);
-                    attributes.add(new Attribute(
-                            row.getString(1),
-                            row.getString(2),
-                            asText ? Kind.OTHER : kind,
-                            !asText && row.getBoolean(4),
-                            row.getInt(5),
-                            row.getBoolean(6),
-                            row.getBoolean(7),
-                            row.getBoolean(8),
-                            row.getBoolean(9),
-                            row.getBoolean(10),
-                            row.getInt(11),
-                            row.getBoolean(16),
-                            row.getBoolean(12),
-                            new BaseType(
-                                    row.getString(13), (asText ? "_" : "") + row.getString(14), row.getBoolean(15))));
-                }
-            }
-        }
-        return attributes;
+        return Queries.prepared(connection, ATTRIBUTES, relation.oid()).list(row -> {
+            Kind kind = kindOf(row.getString(3));
+            // In JSON, the arrays inside an array of documents could not be told from its own dimensions.
+            boolean asText = kind == Kind.JSON && row.getBoolean(4);
+            return new Attribute(
+                    row.getString(1),
+                    row.getString(2),
+                    asText ? Kind.OTHER : kind,
+                    !asText && row.getBoolean(4),
+                    row.getInt(5),
+                    row.getBoolean(6),
+                    row.getBoolean(7),
+                    row.getBoolean(8),
+                    row.getBoolean(9),
+                    row.getBoolean(10),
+                    row.getInt(11),
+                    row.getBoolean(16),
+                    row.getBoolean(12),
+                    new BaseType(row.getString(13), (asText ? "_" : "") + row.getString(14), row.getBoolean(15)));
+        });
     }
 
     /** Returns the tables whose names differ from this one only in their schema or their capitals. */

@@ -2,6 +2,7 @@ package io.throughline.mapstore.schema;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;

@@ -1,8 +1,7 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +29,10 @@ public record EarlierSessions(
             WHERE datname = current_database() AND split_part(application_name, ' - ', 1) = 'throughline client'""";
 
     public static EarlierSessions on(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(QUERY);
-                ResultSet row = statement.executeQuery()) {
-            row.next();
+        return Queries.prepared(connection, QUERY).one(row -> {
             Long seconds = row.getObject(3, Long.class);
             return new EarlierSessions(
                     row.getString(1), row.getBoolean(2), seconds == null ? null : Duration.ofSeconds(seconds));
-        }
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.HostAndPort;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -68,9 +69,10 @@ final class NewestPrimary {
 
     /** Amazon Aurora, for one, raises errors in PostgreSQL's WAL functions. */
     private static int timelineOf(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT " + Timeline.CURRENT)) {
-            return row.next() ? row.getInt(1) : UNKNOWN;
+        try {
+            return Queries.plain(connection, "SELECT " + Timeline.CURRENT)
+                    .first(row -> row.getInt(1))
+                    .orElse(UNKNOWN);
         } catch (SQLException failure) {
             if (connection.isClosed()) {
                 throw failure;

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Queries;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -120,9 +121,7 @@ public final class Pooler {
     }
 
     private static void pin(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(PIN);
-        }
+        Queries.execute(connection, PIN);
     }
 
     private static Session sessionOf(Connection connection) throws SQLException {

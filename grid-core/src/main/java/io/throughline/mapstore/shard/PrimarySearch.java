@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.config.ShardConfig;
 import java.sql.Connection;
@@ -74,9 +75,7 @@ final class PrimarySearch {
 
     private synchronized void ask(HostAndPort host) {
         if (awaited.add(host)) {
-            Thread thread = new Thread(() -> connect(host), "throughline-" + shard.name() + "-connect");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("throughline-" + shard.name() + "-connect", () -> connect(host));
         }
     }
 

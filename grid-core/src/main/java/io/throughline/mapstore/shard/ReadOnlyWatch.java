@@ -1,9 +1,8 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -80,9 +79,6 @@ final class ReadOnlyWatch {
     }
 
     private static Optional<String> readOnlyServer(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(READ_ONLY_SERVER)) {
-            return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-        }
+        return Queries.plain(connection, READ_ONLY_SERVER).first(row -> row.getString(1));
     }
 }

@@ -1,10 +1,8 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -85,20 +83,14 @@ public final class Receivers {
 
     /** Returns the receivers in the order of their names. The list is empty for a role that is not in pg_read_all_stats. */
     public static List<Receiver> of(Connection primary) throws SQLException {
-        List<Receiver> receivers = new ArrayList<>();
-        try (PreparedStatement statement = primary.prepareStatement(ALL);
-                ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                receivers.add(new Receiver(
-                        rows.getInt(1),
-                        rows.getString(2),
-                        rows.getString(3),
-                        Kind.valueOf(rows.getString(4)),
-                        rows.getBoolean(5),
-                        rows.getString(6),
-                        rows.getString(7)));
-            }
-        }
-        return receivers;
+        return Queries.prepared(primary, ALL)
+                .list(row -> new Receiver(
+                        row.getInt(1),
+                        row.getString(2),
+                        row.getString(3),
+                        Kind.valueOf(row.getString(4)),
+                        row.getBoolean(5),
+                        row.getString(6),
+                        row.getString(7)));
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Daemons;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -32,11 +33,7 @@ public final class ShardErrands implements Executor, AutoCloseable {
                 1,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                work -> {
-                    Thread created = new Thread(work, name + pool.shard());
-                    created.setDaemon(true);
-                    return created;
-                },
+                Daemons.named(name + pool.shard()),
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 

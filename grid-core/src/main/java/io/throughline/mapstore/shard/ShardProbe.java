@@ -3,14 +3,13 @@ package io.throughline.mapstore.shard;
 import static java.util.stream.Collectors.joining;
 
 import io.throughline.mapstore.ShardHealth;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.shard.Receivers.Receiver;
 import io.throughline.mapstore.shard.ShardFault.Effect;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.List;
@@ -96,11 +95,8 @@ public final class ShardProbe {
         List<Receiver> receivers = config.durability() == Durability.STANDBYS ? Receivers.of(primary) : List.of();
         Object[] schemas = config.tables().stream().map(GridMapConfig::schema).toArray(String[]::new);
         // Every member asks each second, so the server is to plan it once.
-        try (PreparedStatement statement = primary.prepareStatement(STATE)) {
-            statement.setArray(1, primary.createArrayOf("text", schemas));
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                return new PrimaryState(
+        return Queries.prepared(primary, STATE, primary.createArrayOf("text", schemas))
+                .one(row -> new PrimaryState(
                         row.getBoolean(1),
                         row.getString(2),
                         row.getString(3),
@@ -109,8 +105,6 @@ public final class ShardProbe {
                         row.getBoolean(5),
                         receivers,
                         List.of((String[]) row.getArray(6).getArray()),
-                        List.of((String[]) row.getArray(7).getArray()));
-            }
-        }
+                        List.of((String[]) row.getArray(7).getArray())));
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.ShardConfig;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -32,9 +33,7 @@ public final class Standbys implements AutoCloseable {
                 .map(host -> new Standby(shard.name(), host.toString(), connections.standbyAt(host), size))
                 .toList();
         if (size > 0) {
-            Thread thread = new Thread(this::run, "throughline-" + shard.name() + "-standbys");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("throughline-" + shard.name() + "-standbys", this::run);
         }
     }
 

@@ -1,8 +1,7 @@
 package io.throughline.mapstore.table;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -39,11 +38,8 @@ public final class InterceptorMarks {
         if (!isInstalled(connection)) {
             return List.of();
         }
-        try (PreparedStatement statement = connection.prepareStatement("SELECT ARRAY(SELECT map FROM " + TABLE + ")");
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            return List.of((String[]) row.getArray(1).getArray());
-        }
+        return Queries.prepared(connection, "SELECT ARRAY(SELECT map FROM " + TABLE + ")")
+                .one(row -> List.of((String[]) row.getArray(1).getArray()));
     }
 
     /** An existing row is written again, because only a commit that writes waits for a standby. */

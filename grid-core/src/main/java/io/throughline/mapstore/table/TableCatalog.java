@@ -1,9 +1,8 @@
 package io.throughline.mapstore.table;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridMapConfig;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
@@ -43,13 +42,9 @@ public record TableCatalog(String fingerprint, boolean watched) {
                 FROM pg_attribute LEFT JOIN pg_type ON pg_type.oid = atttypid WHERE attrelid = relation AND attnum > 0) AS columns""";
 
     public static TableCatalog read(Connection connection, GridMapConfig map) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(QUERY)) {
-            statement.setString(1, map.table());
-            statement.setString(2, ChangeNotes.function(map));
-            try (ResultSet row = statement.executeQuery()) {
-                row.next();
-                return new TableCatalog(row.getString(1), row.getBoolean(2));
-            }
+        try {
+            return Queries.prepared(connection, QUERY, map.table(), ChangeNotes.function(map))
+                    .one(row -> new TableCatalog(row.getString(1), row.getBoolean(2)));
         } catch (SQLException failure) {
             // A schema that is closed to the members must not stop the feed of the other tables.
             if ("42501".equals(failure.getSQLState())) {

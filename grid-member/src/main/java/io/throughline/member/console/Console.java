@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.internal.RoutesSource;
@@ -68,19 +69,13 @@ public final class Console implements AutoCloseable {
         this.own = new OwnFigures(hazelcast, grid, meters, identity, readiness, events, clock);
         this.others = new OtherMembers(hazelcast, System::nanoTime);
         this.looks = new ThreadPoolExecutor(
-                4, 4, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> daemon(task, "console-shards"));
+                4, 4, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Daemons.named("console-shards"));
         looks.allowCoreThreadTimeOut(true);
         this.shards = new ShardLooks(grid, looks);
-        this.estimates = Executors.newCachedThreadPool(task -> daemon(task, "console-rows"));
+        this.estimates = Executors.newCachedThreadPool(Daemons.named("console-rows"));
         this.structures = new StructureTable(hazelcast, grid::config, estimates, clock);
         this.routes = RoutesSource.of(hazelcast);
-        this.timer = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, "console-samples"));
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        this.timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("console-samples"));
     }
 
     /**

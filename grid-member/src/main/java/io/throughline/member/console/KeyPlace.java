@@ -2,6 +2,7 @@ package io.throughline.member.console;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.Throughline;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
 import io.throughline.mapstore.hazelcast.node.MemberMaps;
@@ -64,7 +65,7 @@ record KeyPlace(
                 () -> members.isInMemory(map, Serialization.forHazelcast(parsed)), threads);
         CompletableFuture<Found> row =
                 CompletableFuture.supplyAsync(() -> row(grid, map, key, partition, withValue), threads);
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        Deadline end = Deadline.after(PATIENCE);
         Boolean isInMemory = within(inMemory, end);
         Found found = within(row, end);
         StoredRow stored = found == null ? null : found.row();
@@ -105,9 +106,9 @@ record KeyPlace(
                 .orElse("");
     }
 
-    private static <T> @Nullable T within(CompletableFuture<T> answer, long endNanos) throws InterruptedException {
+    private static <T> @Nullable T within(CompletableFuture<T> answer, Deadline end) throws InterruptedException {
         try {
-            return answer.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return answer.get(end.nanosLeft(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
             answer.cancel(true);
             return null;

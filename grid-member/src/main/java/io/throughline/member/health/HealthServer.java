@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.common.Daemons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -54,12 +55,13 @@ public final class HealthServer implements AutoCloseable {
 
     private static ThreadPoolExecutor threads(int most, String name) {
         AtomicInteger number = new AtomicInteger();
-        ThreadPoolExecutor threads =
-                new ThreadPoolExecutor(most, most, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING), task -> {
-                    Thread thread = new Thread(task, name + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                most,
+                most,
+                10,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(WAITING),
+                task -> Daemons.unstarted(name + number.incrementAndGet(), task));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }

@@ -1,5 +1,7 @@
 package io.throughline.member.health;
 
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -70,13 +72,7 @@ final class MixedListener implements AutoCloseable {
             server.close();
             throw e;
         }
-        daemon(this::acceptUntilClosed, "health-accept").start();
-    }
-
-    private static Thread daemon(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
+        Daemons.start("health-accept", this::acceptUntilClosed);
     }
 
     private void acceptUntilClosed() {
@@ -105,7 +101,7 @@ final class MixedListener implements AutoCloseable {
             places.acquireUninterruptibly();
         }
         visits.add(visit);
-        daemon(visit::serve, "health-http").start();
+        Daemons.start("health-http", visit::serve);
     }
 
     /** One connection. */
@@ -114,7 +110,7 @@ final class MixedListener implements AutoCloseable {
         private final Socket socket;
         private final InetAddress from;
         private final CompletableFuture<Page> ended = new CompletableFuture<>();
-        private volatile long deadline = System.nanoTime() + FOR_THE_REQUEST.toNanos();
+        private volatile Deadline deadline = Deadline.after(FOR_THE_REQUEST);
 
         Visit(Socket socket) {
             this.socket = socket;
@@ -122,7 +118,7 @@ final class MixedListener implements AutoCloseable {
         }
 
         boolean isOverdue() {
-            return System.nanoTime() - deadline > 0;
+            return deadline.hasPassed();
         }
 
         void serve() {
@@ -156,7 +152,7 @@ final class MixedListener implements AutoCloseable {
         private void answer(Socket connection, InputStream in) throws IOException {
             try {
                 Request request = HttpSyntax.read(new BufferedInputStream(in), from, connection instanceof SSLSocket);
-                deadline = System.nanoTime() + FOR_THE_ANSWER.toNanos();
+                deadline = Deadline.after(FOR_THE_ANSWER);
                 Page page = pages.apply(request)
                         .applyToEither(ended, Function.identity())
                         .join();

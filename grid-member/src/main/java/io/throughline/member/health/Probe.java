@@ -1,5 +1,6 @@
 package io.throughline.member.health;
 
+import io.throughline.mapstore.common.Daemons;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +47,7 @@ public final class Probe<T> implements Checks, AutoCloseable {
         this.findings = findings;
         this.nanoTime = nanoTime;
         this.bornNanos = nanoTime.getAsLong();
-        this.thread = new Thread(this::askAgainAndAgain, "health-" + name);
-        thread.setDaemon(true);
+        this.thread = Daemons.unstarted("health-" + name, this::askAgainAndAgain);
     }
 
     public Probe<T> start() {

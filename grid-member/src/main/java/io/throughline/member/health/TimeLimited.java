@@ -1,5 +1,6 @@
 package io.throughline.member.health;
 
+import io.throughline.mapstore.common.Daemons;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,8 +17,7 @@ public record TimeLimited<T>(Supplier<T> question, Duration timeout) implements 
     /** @throws IllegalStateException without an answer in time */
     @Override
     public T get() {
-        CompletableFuture<T> answer =
-                CompletableFuture.supplyAsync(question, task -> daemon(task).start());
+        CompletableFuture<T> answer = CompletableFuture.supplyAsync(question, Daemons.threadPerTask("health-question"));
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
@@ -28,11 +28,5 @@ public record TimeLimited<T>(Supplier<T> question, Duration timeout) implements 
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
-    }
-
-    private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "health-question");
-        thread.setDaemon(true);
-        return thread;
     }
 }

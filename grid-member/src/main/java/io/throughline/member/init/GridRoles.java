@@ -1,8 +1,7 @@
 package io.throughline.member.init;
 
+import io.throughline.mapstore.common.Queries;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,8 +49,8 @@ public record GridRoles(String member) {
      * @param primaries the administrator's connection to each shard
      */
     static GridRoles choose(List<Connection> primaries, String database) throws SQLException {
-        Optional<String> existing =
-                column(primaries.get(0), OWNING_TABLES, database).stream().findFirst();
+        Optional<String> existing = Queries.column(primaries.get(0), OWNING_TABLES, database).stream()
+                .findFirst();
         if (existing.isPresent()) {
             return new GridRoles(existing.get());
         }
@@ -59,7 +58,7 @@ public record GridRoles(String member) {
             GridRoles roles = number == 0 ? DEFAULT : candidate(database, number);
             List<String> served = new ArrayList<>();
             for (Connection primary : primaries) {
-                served.addAll(column(primary, DATABASES, roles.member, roles.owner(), "%"));
+                served.addAll(Queries.column(primary, DATABASES, roles.member, roles.owner(), "%"));
             }
             if (served.stream().allMatch(database::equals)) {
                 return roles;
@@ -75,21 +74,6 @@ public record GridRoles(String member) {
 
     /** Returns the databases of this server in which either role owns something. */
     public static List<String> databasesOf(Connection server, String member, String owner) throws SQLException {
-        return column(server, DATABASES, member, owner, "o");
-    }
-
-    private static List<String> column(Connection connection, String sql, String... parameters) throws SQLException {
-        List<String> values = new ArrayList<>();
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int index = 0; index < parameters.length; index++) {
-                query.setString(index + 1, parameters[index]);
-            }
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    values.add(rows.getString(1));
-                }
-            }
-        }
-        return values;
+        return Queries.column(server, DATABASES, member, owner, "o");
     }
 }

@@ -5,6 +5,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -84,8 +85,8 @@ final class Departure {
     /** The count includes Hazelcast's own calls to other members, so it is enough to see zero once. */
     private void awaitAnswers() {
         MemberInternals member = MemberInternals.of(hazelcast);
-        long deadline = System.nanoTime() + UNTIL_ANSWERED.toNanos();
-        while (member.pendingInvocations() > 0 && System.nanoTime() - deadline < 0) {
+        Deadline deadline = Deadline.after(UNTIL_ANSWERED);
+        while (member.pendingInvocations() > 0 && !deadline.hasPassed()) {
             pause(LOOK);
         }
     }

@@ -1,5 +1,6 @@
 package io.throughline.member.running;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.member.log.MemberLog;
 import io.throughline.member.process.ExitCode;
 import java.time.Duration;
@@ -62,18 +63,14 @@ public final class LeaveHook implements Runnable {
     }
 
     private static void endAfter(Duration bound) {
-        Thread watch = new Thread(
-                () -> {
-                    try {
-                        Thread.sleep(bound.toMillis());
-                        end(ExitCode.LEFT_IN_HASTE);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                "leave-bound");
-        watch.setDaemon(true);
-        watch.start();
+        Daemons.start("leave-bound", () -> {
+            try {
+                Thread.sleep(bound.toMillis());
+                end(ExitCode.LEFT_IN_HASTE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private static void end(ExitCode code) {

@@ -9,6 +9,7 @@ import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.admin.GridInventory;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.internal.JvmFlags;
 import io.throughline.mapstore.internal.MemberSecurity;
@@ -171,7 +172,7 @@ final class MemberHealth implements AutoCloseable {
             checks.add(probe);
             probes.add(probe.start());
         });
-        ShardLooks looks = new ShardLooks(grid, MemberHealth::inTheBackground);
+        ShardLooks looks = new ShardLooks(grid, Daemons.threadPerTask("metrics-shards"));
         ShardMeters shardMeters = new ShardMeters(
                 meters,
                 grid::config,
@@ -203,12 +204,6 @@ final class MemberHealth implements AutoCloseable {
                 (uri, caller) -> Page.json(200, GridInventory.memoryOnly(hazelcast, INVENTORY_PATIENCE)));
         OfferedPages.offer(hazelcast, path -> page(path).body());
         return shards;
-    }
-
-    private static void inTheBackground(Runnable task) {
-        Thread thread = new Thread(task, "metrics-shards");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private Page page(String path) {

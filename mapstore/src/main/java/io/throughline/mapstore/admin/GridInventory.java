@@ -6,6 +6,8 @@ import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.nio.ObjectDataInput;
 import com.hazelcast.nio.ObjectDataOutput;
 import com.hazelcast.nio.serialization.DataSerializable;
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.hazelcast.PatchAttributes;
 import io.throughline.mapstore.inventory.Inventory;
@@ -45,14 +47,10 @@ public final class GridInventory {
     }
 
     private static Inventory ask(HazelcastInstance hazelcast, Ask question, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+        Deadline end = Deadline.after(patience);
         // A client waits for a member when it creates the executor's proxy, and that member may be stalled.
         Future<Map<Member, Future<byte[]>>> sent =
-                CompletableFuture.supplyAsync(() -> send(hazelcast, question), task -> {
-                    Thread thread = new Thread(task, EXECUTOR);
-                    thread.setDaemon(true);
-                    thread.start();
-                });
+                CompletableFuture.supplyAsync(() -> send(hazelcast, question), Daemons.threadPerTask(EXECUTOR));
         return orGap("the cluster", () -> {
             List<Inventory> parts = new ArrayList<>();
             await(sent, end)
@@ -77,9 +75,9 @@ public final class GridInventory {
         return answers;
     }
 
-    private static <T> T await(Future<T> answer, long end)
+    private static <T> T await(Future<T> answer, Deadline end)
             throws ExecutionException, InterruptedException, TimeoutException {
-        return answer.get(Math.max(1, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+        return answer.get(Math.max(1, end.nanosLeft()), TimeUnit.NANOSECONDS);
     }
 
     private static Inventory orGap(String asked, Callable<Inventory> answer) {

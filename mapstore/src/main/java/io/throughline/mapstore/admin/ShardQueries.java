@@ -1,6 +1,7 @@
 package io.throughline.mapstore.admin;
 
 import io.throughline.mapstore.ShardHealth;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.internal.ShardReport;
@@ -56,7 +57,7 @@ public final class ShardQueries {
     public Optional<StoredRow> row(LiveRoutes routes, int partition, String map, String key, boolean withValue)
             throws SQLException {
         GridMapConfig mapConfig = config.map(map).orElseThrow(() -> new IllegalArgumentException(config.missing(map)));
-        long deadline = System.nanoTime() + ROUTES_AWAITED.toNanos();
+        Deadline deadline = Deadline.after(ROUTES_AWAITED);
         for (Backoff backoff = new Backoff(); ; backoff.pause()) {
             Share share =
                     Share.of(routes.placement(), mapConfig, Set.of(partition)).get(0);
@@ -67,7 +68,7 @@ public final class ShardQueries {
                         .map(row -> new StoredRow(
                                 row.removed() || row.expired(), row.bytes(), row.writtenAt(), row.value()));
             } catch (SQLException failure) {
-                if (!Share.hasMoved(failure) || System.nanoTime() - deadline > 0) {
+                if (!Share.hasMoved(failure) || deadline.hasPassed()) {
                     throw failure;
                 }
             }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.batch;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.shard.ShardConnection;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,8 +42,6 @@ final class ActiveConnection {
 
     /** Not on one of those on which stores wait: there may be none left of them, or no pool any more. */
     private static void onAThreadOfItsOwn(Runnable task) {
-        Thread thread = new Thread(task, "throughline-cut-off");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("throughline-cut-off", task);
     }
 }

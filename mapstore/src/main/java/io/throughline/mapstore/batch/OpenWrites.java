@@ -1,6 +1,7 @@
 package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.ErrorCode;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.Backoff;
@@ -32,10 +33,10 @@ public final class OpenWrites {
      * @throws RefusedException if a row stays locked for as long as a write would wait
      */
     public void awaitNone(List<RowAddress> rows) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         Backoff backoff = new Backoff();
         for (RowAddress busy = anyBusy(rows); busy != null; busy = anyBusy(rows)) {
-            if (System.nanoTime() - deadline > 0) {
+            if (deadline.hasPassed()) {
                 throw busy.operation(Verb.PUT)
                         .refused(
                                 ErrorCode.ROW_LOCKED,

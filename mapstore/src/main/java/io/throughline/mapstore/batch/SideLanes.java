@@ -2,6 +2,7 @@ package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.batch.Setback.Kind;
 import io.throughline.mapstore.batch.SideQueue.Group;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.statement.TimeLimit;
 import io.throughline.mapstore.table.RowAddress;
@@ -161,9 +162,7 @@ final class SideLanes<T extends Pending> implements AutoCloseable {
     }
 
     private void start(String suffix, boolean slow) {
-        Thread thread = new Thread(() -> run(senders.apply(this), slow), name + suffix);
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start(name + suffix, () -> run(senders.apply(this), slow));
     }
 
     private void run(Sender<T> sender, boolean slowLane) {

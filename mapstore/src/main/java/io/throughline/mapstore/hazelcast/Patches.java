@@ -13,6 +13,7 @@ import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.batch.MapLanes;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.Patch;
@@ -279,9 +280,7 @@ public final class Patches implements AutoCloseable {
         }
         states.logAll();
 
-        Thread watch = new Thread(() -> watch(mapLanes, earlyLoads), "throughline-stores");
-        watch.setDaemon(true);
-        watch.start();
+        Daemons.start("throughline-stores", () -> watch(mapLanes, earlyLoads));
     }
 
     private void preventRepetitions(OperationQueues queues, Predicate<String> maps) {

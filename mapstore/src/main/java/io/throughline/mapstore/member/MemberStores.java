@@ -9,6 +9,7 @@ import io.throughline.mapstore.PatchStatus;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.feature.caches.EndlessCaches;
@@ -169,9 +170,9 @@ public final class MemberStores implements AutoCloseable {
      * The shards on which another grid's living writers were found. Waits until that is known of each, or for as long as given.
      */
     public List<String> shardsOfAnotherGrid(Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+        Deadline end = Deadline.after(patience);
         for (MemberShard shard : core.shards()) {
-            shard.writer().awaitUnknownWritersJudged(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+            shard.writer().awaitUnknownWritersJudged(end.left());
         }
         return core.shards().stream()
                 .filter(shard -> shard.writer().anotherGridWrites())

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.member;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.mapstore.hazelcast.node.OrderedLeave;
 import io.throughline.mapstore.routing.Placement;
@@ -53,9 +54,7 @@ final class OpenShards {
         core.route(next);
         for (MemberShard shard : removed) {
             // The current thread may be one of the shard's lanes.
-            Thread thread = new Thread(() -> retire(shard), "throughline-" + shard.name() + "-removal");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("throughline-" + shard.name() + "-removal", () -> retire(shard));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.member;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.table.Table;
@@ -40,9 +41,7 @@ final class TombstonePurge implements AutoCloseable {
     }
 
     void start() {
-        Thread thread = new Thread(this::run, "throughline-purge");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("throughline-purge", this::run);
     }
 
     private void run() {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.member;
 
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.node.MapConfigs;
 import io.throughline.mapstore.shard.ShardConnection;
@@ -30,7 +31,7 @@ final class UnservedRows implements Runnable {
     private final List<ShardPool> shards;
     private final Set<String> reported = new HashSet<>();
     private Set<String> searched = Set.of();
-    private long nextSearch = System.nanoTime();
+    private Deadline nextSearch = Deadline.now();
 
     UnservedRows(GridConfig grid, MapConfigs settings, SharedTable table, List<ShardPool> shards) {
         this.grid = grid;
@@ -46,9 +47,9 @@ final class UnservedRows implements Runnable {
                 .filter(map ->
                         !reported.contains(map) && grid.whyLeftInMemory(map).isPresent())
                 .collect(Collectors.toSet());
-        if (!inMemory.isEmpty() && (!searched.containsAll(inMemory) || System.nanoTime() - nextSearch >= 0)) {
+        if (!inMemory.isEmpty() && (!searched.containsAll(inMemory) || nextSearch.hasPassed())) {
             searched = inMemory;
-            nextSearch = System.nanoTime() + BETWEEN_SEARCHES.toNanos();
+            nextSearch = Deadline.after(BETWEEN_SEARCHES);
             shards.forEach(this::search);
         }
     }

@@ -1,10 +1,10 @@
 package io.throughline.mapstore.migration;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.schema.GroupGrants;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlFiles;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.TableName;

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.migration;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.UserTables;
 import io.throughline.mapstore.table.ChangeNotes;
 import io.throughline.mapstore.table.TableCatalog;

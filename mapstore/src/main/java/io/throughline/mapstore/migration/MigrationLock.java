@@ -1,10 +1,9 @@
 package io.throughline.mapstore.migration;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.schema.Pause;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,23 +54,13 @@ public final class MigrationLock {
     }
 
     private static boolean tryLock(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(TRY)) {
-            statement.setLong(1, KEY);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next() && row.getBoolean(1);
-            }
-        }
+        return Queries.prepared(connection, TRY, KEY).result(row -> row.next() && row.getBoolean(1));
     }
 
     private static String holder(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(HOLDER)) {
-            statement.setLong(1, KEY);
-            try (ResultSet row = statement.executeQuery()) {
-                return row.next()
-                        ? "pid " + row.getInt(1) + ", role " + row.getString(2) + ", " + row.getString(3) + ", from "
-                                + row.getString(4) + ", connected " + row.getString(5)
-                        : "gone by now";
-            }
-        }
+        return Queries.prepared(connection, HOLDER, KEY)
+                .first(row -> "pid " + row.getInt(1) + ", role " + row.getString(2) + ", " + row.getString(3)
+                        + ", from " + row.getString(4) + ", connected " + row.getString(5))
+                .orElse("gone by now");
     }
 }

@@ -1,13 +1,13 @@
 package io.throughline.mapstore.migration;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.schema.CheckedGrid;
 import io.throughline.mapstore.schema.GridAgreement;
 import io.throughline.mapstore.schema.GridTables;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SchemaCheck;
 import io.throughline.mapstore.schema.ShardSessions;
 import io.throughline.mapstore.schema.StartConnector;

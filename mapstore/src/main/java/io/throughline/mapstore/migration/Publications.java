@@ -1,10 +1,10 @@
 package io.throughline.mapstore.migration;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.internal.SubscriberNeeds;
 import io.throughline.mapstore.schema.GridTables;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlFiles;
 import io.throughline.mapstore.schema.TableScript;
 import io.throughline.mapstore.table.Table;

@@ -1,11 +1,11 @@
 package io.throughline.mapstore.migration;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.TableShape;
 import io.throughline.mapstore.routing.Placement;
 import io.throughline.mapstore.routing.Routes;
 import io.throughline.mapstore.routing.RoutesTable;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlFiles;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,16 +1,14 @@
 package io.throughline.mapstore.migration;
 
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.PlainNotice;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.SqlFiles;
 import io.throughline.mapstore.schema.SqlReason;
 import io.throughline.mapstore.schema.TableScript;
 import io.throughline.mapstore.table.Table;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -181,13 +179,9 @@ final class SchemaHistory {
      * CREATE SCHEMA IF NOT EXISTS asks for a right on the database even where there is nothing to make.
      */
     private void makeIfMissing(String schema) {
-        try (Connection connection = owner.getConnection();
-                PreparedStatement find = connection.prepareStatement(FIND)) {
-            find.setString(1, schema);
-            try (ResultSet found = find.executeQuery()) {
-                if (!found.next()) {
-                    run(connection, "CREATE SCHEMA \"" + quoted(schema) + "\";");
-                }
+        try (Connection connection = owner.getConnection()) {
+            if (!Queries.prepared(connection, FIND, schema).hasRows()) {
+                run(connection, "CREATE SCHEMA \"" + quoted(schema) + "\";");
             }
         } catch (SQLException e) {
             throw refused(schema, SqlReason.of(e), e);

@@ -2,6 +2,7 @@ package io.throughline.mapstore.migration;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.config.ConnectionsConfig;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
@@ -16,7 +17,6 @@ import io.throughline.mapstore.schema.GridRecord;
 import io.throughline.mapstore.schema.GridTables;
 import io.throughline.mapstore.schema.GroupGrants;
 import io.throughline.mapstore.schema.PlainNotice;
-import io.throughline.mapstore.schema.Queries;
 import io.throughline.mapstore.schema.Refusals;
 import io.throughline.mapstore.schema.ShardIdentity;
 import io.throughline.mapstore.schema.ShardSessions;

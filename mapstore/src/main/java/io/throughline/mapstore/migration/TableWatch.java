@@ -1,5 +1,6 @@
 package io.throughline.mapstore.migration;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.MigrationConfig;
@@ -57,9 +58,7 @@ public final class TableWatch implements AutoCloseable {
         tables.outages().forEach(TableWatch::logOutage);
         for (ShardConfig shard : config.shards()) {
             if (hasOutage(shard)) {
-                Thread thread = new Thread(() -> repeat(shard), "throughline-" + shard.name() + "-tables");
-                thread.setDaemon(true);
-                thread.start();
+                Daemons.start("throughline-" + shard.name() + "-tables", () -> repeat(shard));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.throughline.mapstore.writer;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import java.sql.SQLException;
@@ -132,10 +133,10 @@ public final class GridMembers {
 
     /** As {@link #strangers}, of a member that has just joined: it waits for the rows of those who have joined with it. */
     public List<String> strangersThatStay(Supplier<? extends Collection<Member>> list) {
-        long end = System.nanoTime() + ROW_WITHIN.toNanos();
+        Deadline end = Deadline.after(ROW_WITHIN);
         Collection<Member> members = list.get();
         List<String> found = strangers(members);
-        while (!found.isEmpty() && members.stream().noneMatch(this::isOfAnotherGrid) && System.nanoTime() < end) {
+        while (!found.isEmpty() && members.stream().noneMatch(this::isOfAnotherGrid) && !end.hasPassed()) {
             LockSupport.parkNanos(this, LOOK_EVERY_NANOS);
             members = list.get();
             found = strangers(members);

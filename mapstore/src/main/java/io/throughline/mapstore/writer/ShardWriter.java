@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.statement.BatchRights;
 import io.throughline.mapstore.statement.WriterRow;
 import io.throughline.mapstore.statement.WriterStamp;
@@ -195,8 +196,8 @@ public final class ShardWriter {
 
     /** Waits until it is known whether another grid's living writers are on this shard, or for as long as given. */
     public void awaitUnknownWritersJudged(Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
-        for (long left = patience.toNanos(); left > 0 && !unknownWritersJudged(); left = end - System.nanoTime()) {
+        Deadline end = Deadline.after(patience);
+        for (long left = patience.toNanos(); left > 0 && !unknownWritersJudged(); left = end.nanosLeft()) {
             session().unknownWriters().awaitJudged(Duration.ofNanos(Math.min(left, SESSION_CHECK_NANOS)));
         }
     }

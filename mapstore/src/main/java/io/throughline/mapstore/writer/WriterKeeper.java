@@ -1,5 +1,7 @@
 package io.throughline.mapstore.writer;
 
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
 import java.sql.Connection;
@@ -37,7 +39,7 @@ public final class WriterKeeper {
     private final BooleanSupplier leftInOrder;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
-    private long purgeNanos = System.nanoTime();
+    private Deadline nextPurge = Deadline.now();
 
     /**
      * @param joined whether the member has joined: before, its list says nothing, and nobody else's shows it
@@ -48,8 +50,7 @@ public final class WriterKeeper {
         this.leftInOrder = leftInOrder;
         this.pool = pool;
         this.writer = writer;
-        this.thread = new Thread(this::run, "throughline-" + pool.shard() + "-writer");
-        thread.setDaemon(true);
+        this.thread = Daemons.unstarted("throughline-" + pool.shard() + "-writer", this::run);
         thread.start();
     }
 
@@ -84,9 +85,9 @@ public final class WriterKeeper {
 
     private void refresh(Connection connection) throws SQLException {
         writer.refresh(connection);
-        if (System.nanoTime() - purgeNanos >= 0) {
+        if (nextPurge.hasPassed()) {
             WriterSql.purge(connection, RETENTION);
-            purgeNanos = System.nanoTime() + BETWEEN_PURGES.toNanos();
+            nextPurge = Deadline.after(BETWEEN_PURGES);
         }
     }
 

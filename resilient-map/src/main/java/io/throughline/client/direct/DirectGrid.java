@@ -2,6 +2,7 @@ package io.throughline.client.direct;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.GridConfigException;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.RowOperation.Verb;
@@ -139,14 +140,11 @@ public final class DirectGrid implements AutoCloseable {
     /** Refuses further writes, and returns when the others have their outcomes or have had their time. */
     public void finishWrites() {
         shards.all().forEach(shard -> shard.writes().refuseMore());
-        long end = System.nanoTime()
-                + config.fallback()
-                        .directTimeout()
-                        .plus(config.connections().socketTimeout())
-                        .toNanos();
+        Deadline end = Deadline.after(
+                config.fallback().directTimeout().plus(config.connections().socketTimeout()));
         // A write whose row has moved may join a lane that was idle a moment ago.
         while (shards.all().stream().anyMatch(shard -> shard.writes().waiting() > 0)
-                && System.nanoTime() - end < 0
+                && !end.hasPassed()
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(1_000_000);
         }

@@ -2,6 +2,8 @@ package io.throughline.client.direct;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.shard.Backoff;
@@ -37,13 +39,7 @@ final class RightsWatch implements AutoCloseable {
         this.reachesMembers = reachesMembers;
 
         this.threads = new ScheduledThreadPoolExecutor(
-                1,
-                task -> {
-                    Thread thread = new Thread(task, "throughline-client-rights");
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
+                1, Daemons.named("throughline-client-rights"), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /**
@@ -52,10 +48,10 @@ final class RightsWatch implements AutoCloseable {
      * @throws StartRefusedException if a shard refuses the login, or none answers in time
      */
     void start(Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+        Deadline end = Deadline.after(patience);
         Backoff backoff = new Backoff();
         for (List<String> failures = askAll(); failures.size() == shards.all().size(); failures = askAll()) {
-            if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
+            if (end.hasPassed() || Thread.currentThread().isInterrupted()) {
                 throw new StartRefusedException("No shard has answered within " + patience.toSeconds()
                         + " s (connections.start-timeout). Start one, or correct its hosts:\n  "
                         + String.join("\n  ", failures));

@@ -1,5 +1,6 @@
 package io.throughline.client.direct;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.routing.Placement;
 import java.sql.SQLException;
 import java.util.concurrent.Semaphore;
@@ -30,9 +31,7 @@ final class RoutesWatch implements AutoCloseable {
 
     static RoutesWatch start(DirectShard shard, ClientShards shards) {
         RoutesWatch watch = new RoutesWatch(shard, shards);
-        Thread thread = new Thread(watch::run, "throughline-client-routes-" + shard.name());
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("throughline-client-routes-" + shard.name(), watch::run);
         return watch;
     }
 

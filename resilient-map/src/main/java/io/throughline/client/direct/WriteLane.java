@@ -3,6 +3,7 @@ package io.throughline.client.direct;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.client.direct.DirectSender.Result;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.shard.Backoff;
@@ -92,11 +93,7 @@ final class WriteLane {
 
     /** Idle threads end, so a lane needs no shutdown. That of a removed shard can still hand its writes on. */
     private static ScheduledExecutorService threads(String name, int size) {
-        ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(size, task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledThreadPoolExecutor threads = new ScheduledThreadPoolExecutor(size, Daemons.named(name));
         threads.setKeepAliveTime(10, TimeUnit.SECONDS);
         threads.allowCoreThreadTimeOut(true);
         return threads;

@@ -1,5 +1,6 @@
 package io.throughline.torture.clients;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
@@ -47,9 +48,7 @@ final class ChildClient implements TortureClient {
     static ChildClient start(int number, ClientKind kind, RunClock clock, ProcessBuilder command) {
         try {
             ChildClient client = new ChildClient(number, kind, clock, command.start());
-            Thread reader = new Thread(client::read, "answers-of-client-" + number);
-            reader.setDaemon(true);
-            reader.start();
+            Daemons.start("answers-of-client-" + number, client::read);
             return client;
         } catch (IOException e) {
             throw new UncheckedIOException(command.command().get(0) + " can't be started", e);

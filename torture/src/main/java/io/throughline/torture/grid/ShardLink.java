@@ -1,5 +1,6 @@
 package io.throughline.torture.grid;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.HostAndPort;
 import java.io.Closeable;
 import java.io.IOException;
@@ -119,10 +120,7 @@ public final class ShardLink implements AutoCloseable {
     }
 
     private Thread start(Runnable work) {
-        Thread thread = new Thread(work, "link-to-" + shard);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Daemons.start("link-to-" + shard, work);
     }
 
     @Override

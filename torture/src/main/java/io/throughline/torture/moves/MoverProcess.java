@@ -3,6 +3,7 @@ package io.throughline.torture.moves;
 import io.throughline.localmembers.JavaCommand;
 import io.throughline.localmembers.OwnSession;
 import io.throughline.localmembers.ProcessIdentity;
+import io.throughline.mapstore.common.Daemons;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,9 +41,7 @@ final class MoverProcess implements AutoCloseable {
         }
         identity = ProcessIdentity.of(process.toHandle());
         orders = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
-        Thread reader = new Thread(this::read, "mover-" + process.pid());
-        reader.setDaemon(true);
-        reader.start();
+        Daemons.start("mover-" + process.pid(), this::read);
     }
 
     private void read() {

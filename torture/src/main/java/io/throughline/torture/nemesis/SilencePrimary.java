@@ -5,6 +5,7 @@ import io.throughline.localpostgres.LocalShards;
 import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Shard;
 import io.throughline.localpostgres.Silence;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.torture.grid.TortureGrid;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -63,10 +64,10 @@ final class SilencePrimary implements FaultInjector {
             return List.of();
         }
         try {
-            long deadline = System.nanoTime() + SILENT_AT_MOST.toNanos();
+            Deadline deadline = Deadline.after(SILENT_AT_MOST);
             TimeUnit.MILLISECONDS.sleep(SILENT_AT_LEAST.toMillis());
             List<String> lost = membersWithout(now.node().shard());
-            while (!lost.isEmpty() && System.nanoTime() - deadline < 0) {
+            while (!lost.isEmpty() && !deadline.hasPassed()) {
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
                 lost = membersWithout(now.node().shard());
             }

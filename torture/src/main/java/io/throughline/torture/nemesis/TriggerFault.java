@@ -1,5 +1,6 @@
 package io.throughline.torture.nemesis;
 
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.ShardConfig;
 import io.throughline.torture.grid.OwnerConnections;
 import java.sql.Connection;
@@ -82,13 +83,13 @@ final class TriggerFault implements FaultInjector {
 
     @Override
     public List<String> awaitRecovery() throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Deadline deadline = Deadline.after(PATIENCE);
         while (true) {
             try {
                 repair();
                 return List.of();
             } catch (SQLException e) {
-                if (System.nanoTime() - deadline > 0) {
+                if (deadline.hasPassed()) {
                     return List.of("The triggers could not be repaired: " + e.getMessage());
                 }
                 TimeUnit.MILLISECONDS.sleep(500);

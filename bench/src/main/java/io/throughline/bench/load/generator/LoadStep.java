@@ -1,5 +1,6 @@
 package io.throughline.bench.load.generator;
 
+import io.throughline.mapstore.common.Daemons;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,9 +72,7 @@ public final class LoadStep {
                 ended.completeExceptionally(failed);
             }
         };
-        Thread thread = new Thread(loop, name);
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start(name, loop);
         return ended;
     }
 

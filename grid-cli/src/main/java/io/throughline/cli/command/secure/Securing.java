@@ -10,6 +10,7 @@ import io.throughline.cli.source.GridSource;
 import io.throughline.cli.source.Members;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.localpostgres.Progress;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.config.SecurityConfig.Certificates;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
 import io.throughline.member.init.LoginSnippets;
@@ -185,11 +186,11 @@ final class Securing {
 
     /** Gives the members time to read the file, and a busy member another chance to answer. */
     private SecuringStep settled(Duration patience, BooleanSupplier cancelled) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        Deadline deadline = Deadline.after(patience);
         SecuringStep step = look();
         for (boolean told = false;
                 (step == SecuringStep.AWAIT_MODE || step == SecuringStep.UNKNOWN_MEMBERS)
-                        && System.nanoTime() - deadline < 0
+                        && !deadline.hasPassed()
                         && !cancelled.getAsBoolean();
                 told = true) {
             if (!told) {

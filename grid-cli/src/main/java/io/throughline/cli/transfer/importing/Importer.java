@@ -4,6 +4,8 @@ import io.throughline.cli.client.Failure;
 import io.throughline.cli.terminal.ExitCode;
 import io.throughline.cli.transfer.EntryReader;
 import io.throughline.cli.transfer.Parsed;
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.row.EntryEnd;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,11 +52,8 @@ final class Importer implements AutoCloseable {
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong skipped = new AtomicLong();
     private final AtomicLong expired = new AtomicLong();
-    private final ScheduledExecutorService again = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "import-again");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService again =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("import-again"));
     private volatile @Nullable Throwable crash;
     private long readUpTo;
     private long stoppedAtLine;
@@ -250,7 +249,7 @@ final class Importer implements AutoCloseable {
         private final Supplier<CompletionStage<?>> write;
         private final Watermark.Step step;
         private final Window.Slot slot;
-        private long deadline = System.nanoTime() + retryFor.toNanos();
+        private Deadline deadline = Deadline.after(retryFor);
         private long pauseMillis = FIRST_PAUSE_MILLIS;
         private boolean sentInOrder;
 
@@ -303,7 +302,7 @@ final class Importer implements AutoCloseable {
                 stop.compareAndSet(
                         null, new Stop(ExitCode.REFUSED, "line " + parsed.line() + ": " + failure.message(), ""));
                 finish();
-            } else if (System.nanoTime() - deadline > 0 || stop.get() != null) {
+            } else if (deadline.hasPassed() || stop.get() != null) {
                 stop.compareAndSet(null, givenUp(failure));
                 finish();
             } else {
@@ -314,7 +313,7 @@ final class Importer implements AutoCloseable {
 
         /** The wait for the earlier lines does not count as time for retries. */
         private void nextInOrder() {
-            deadline = System.nanoTime() + retryFor.toNanos();
+            deadline = Deadline.after(retryFor);
             next();
         }
 

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.earlier;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.shard.EarlierSessions;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
@@ -36,7 +37,7 @@ final class SessionWatch implements MemberShard.Task {
 
     SessionWatch(ShardPool pool) {
         this.pool = pool;
-        this.thread = new Thread(this::run, "throughline-" + pool.shard() + "-earlier-clients");
+        this.thread = Daemons.unstarted("throughline-" + pool.shard() + "-earlier-clients", this::run);
     }
 
     @Nullable
@@ -79,7 +80,6 @@ final class SessionWatch implements MemberShard.Task {
 
     @Override
     public void start() {
-        thread.setDaemon(true);
         thread.start();
     }
 

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.micrometer.core.instrument.Counter;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.feature.excuses.BackupRelay.Caller;
 import io.throughline.mapstore.hazelcast.hook.BackupHooks;
@@ -51,11 +52,7 @@ public final class ExcusedBackups implements Feature {
     private final Duration backupTimeout;
     private final Claims claims;
     private final Counter skipped;
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "throughline-excuses");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("throughline-excuses"));
     private volatile @Nullable BackupRelay relay;
     private volatile @Nullable PromotedCopies promoted;
 

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
+import io.throughline.mapstore.common.Daemons;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.row.Lifetime;
 import io.throughline.mapstore.shard.ShardConnection;
@@ -61,7 +63,7 @@ final class ExpiryPurge implements MemberShard.Task {
     private final RowEnds ends;
     private final AwaitedMaps awaited;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private long nextWarning = System.nanoTime();
+    private Deadline nextWarning = Deadline.now();
 
     /**
      * @param tables those with {@code entry-ttl: row}
@@ -78,9 +80,7 @@ final class ExpiryPurge implements MemberShard.Task {
 
     @Override
     public void start() {
-        Thread thread = new Thread(this::run, "throughline-" + pool.shard() + "-expiry");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("throughline-" + pool.shard() + "-expiry", this::run);
     }
 
     private void run() {
@@ -226,8 +226,8 @@ final class ExpiryPurge implements MemberShard.Task {
         }
 
         private void warn(Throwable failure) {
-            if (closed.getCount() > 0 && !Share.hasMoved(failure) && System.nanoTime() - nextWarning >= 0) {
-                nextWarning = System.nanoTime() + BETWEEN_WARNINGS.toNanos();
+            if (closed.getCount() > 0 && !Share.hasMoved(failure) && nextWarning.hasPassed()) {
+                nextWarning = Deadline.after(BETWEEN_WARNINGS);
                 log.warn(
                         "Expired rows of {} on {} could not be purged, so their events are late. The purge tries again: {}",
                         table.name(),

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.expiry;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.routing.Share;
 import io.throughline.mapstore.shard.ShardConnection;
 import io.throughline.mapstore.shard.ShardPool;
@@ -62,7 +63,7 @@ final class Renewals implements MemberShard.Task {
         this.ofRow = ofRow;
         this.follower = follower;
         this.pool = pool;
-        this.thread = new Thread(this::run, "throughline-" + pool.shard() + "-renewals");
+        this.thread = Daemons.unstarted("throughline-" + pool.shard() + "-renewals", this::run);
     }
 
     /** The result completes when the row is written, or at once if too many rows wait. It never fails. */
@@ -85,7 +86,6 @@ final class Renewals implements MemberShard.Task {
 
     @Override
     public void start() {
-        thread.setDaemon(true);
         thread.start();
     }
 

@@ -2,6 +2,7 @@ package io.throughline.mapstore.feature.feed;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.throughline.mapstore.FeedStatus;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.store.MemberShard;
 import io.throughline.mapstore.table.ChangeNotes;
@@ -88,9 +89,7 @@ final class ChangeFeed implements MemberShard.Task {
 
     @Override
     public void start() {
-        Thread thread = new Thread(this::run, "throughline-" + pool.shard() + "-feed");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("throughline-" + pool.shard() + "-feed", this::run);
     }
 
     /** Returns the leases of the watched tables, by the names or patterns of their maps. */

@@ -1,12 +1,12 @@
 package io.throughline.mapstore.feature.feed;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.statement.WriterStamp;
 import io.throughline.mapstore.table.ChangeNotes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -113,9 +113,7 @@ final class ChangeReader implements AutoCloseable {
 
     /** Makes the triggers note changes. It returns false while a transaction is open whose changes they have not noted. */
     boolean start() throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(SESSION);
-        }
+        Queries.execute(connection, SESSION);
         long sent = System.nanoTime();
         long readAt = note();
         if (!one(NOBODY_SKIPS).equals("t")) {
@@ -131,11 +129,7 @@ final class ChangeReader implements AutoCloseable {
     }
 
     private String one(String sql) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql);
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            return row.getString(1);
-        }
+        return Queries.prepared(connection, sql).one(row -> row.getString(1));
     }
 
     /** Tells whether any writing transaction of the server has ended since the last poll. This costs a third of a poll. */

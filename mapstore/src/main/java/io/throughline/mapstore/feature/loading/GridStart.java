@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.loading;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.table.open.MemberTables;
@@ -57,9 +58,7 @@ final class GridStart {
             maps.forEach(map -> log.warn(
                     "maps.{}.initial-load has no effect on this Hazelcast: rows come when they are read", map.name()));
         } else if (!maps.isEmpty()) {
-            Thread thread = new Thread(this::run, "throughline-start");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.start("throughline-start", this::run);
         }
     }
 

@@ -2,6 +2,7 @@ package io.throughline.mapstore.feature.loading;
 
 import io.throughline.mapstore.LoadProgress;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.record.WholeMaps;
@@ -166,9 +167,7 @@ final class MapLoads implements WholeMaps, AutoCloseable {
     }
 
     private static void inThread(Runnable load) {
-        Thread thread = new Thread(load, "throughline-load");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.start("throughline-load", load);
     }
 
     boolean isClosed() {

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.ConnectionNeeds;
 import io.throughline.mapstore.config.Patch;
 import io.throughline.mapstore.config.Right;
@@ -33,7 +34,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -64,14 +64,14 @@ public final class Security implements Feature, MemberSecurity {
     private final Answers answers;
     private final Passwords passwords;
     private final RequestCheck requests = new RequestCheck();
-    private final ExecutorService watches = Executors.newCachedThreadPool(threads("throughline-grants"));
+    private final ExecutorService watches = Executors.newCachedThreadPool(Daemons.named("throughline-grants"));
     private final ExecutorService checks = new ThreadPoolExecutor(
             ConnectionNeeds.FOR_LOGINS,
             ConnectionNeeds.FOR_LOGINS,
             0,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(WAITING_CHECKS),
-            threads("throughline-logins"));
+            Daemons.named("throughline-logins"));
 
     public Security(MemberCore core, Transport transport) {
         this.core = core;
@@ -81,14 +81,6 @@ public final class Security implements Feature, MemberSecurity {
         this.log = new SecurityLog(core.meters(), core.refusals());
         this.answers = new Answers(core.member().engine());
         this.passwords = new Passwords(new PostgresLogin(core.config(), users)::check, checks, Ticker.systemTicker());
-    }
-
-    private static ThreadFactory threads(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     private @Nullable User user(String name) {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.security;
 
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.HostAndPort;
 import io.throughline.mapstore.grants.Grants;
@@ -48,14 +49,13 @@ final class ShardGrants implements MemberShard.Task {
 
     ShardGrants(ShardAccess shard, Supplier<GridConfig> grid, Runnable whenChanged) {
         this.shard = shard;
-        this.thread = new Thread(this::follow, "throughline-" + shard.config().name() + "-grants");
+        this.thread = Daemons.unstarted("throughline-" + shard.config().name() + "-grants", this::follow);
         this.grid = grid;
         this.whenChanged = whenChanged;
     }
 
     @Override
     public void start() {
-        thread.setDaemon(true);
         thread.start();
     }
 

@@ -7,6 +7,7 @@ import com.hazelcast.map.impl.operation.EvictAllOperationFactory;
 import com.hazelcast.query.Predicates;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Page;
 import io.throughline.mapstore.feature.wholemap.StoredRows.Search;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
@@ -14,6 +15,7 @@ import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.store.MapFeature;
 import io.throughline.mapstore.store.MemberCore;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,7 +71,7 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final ScheduledExecutorService thread =
             new ScheduledThreadPoolExecutor(1, Scanners.THREADS, new ThreadPoolExecutor.DiscardPolicy());
-    private volatile long nextWarning = System.nanoTime();
+    private volatile Deadline nextWarning = Deadline.now();
 
     QueryCacheRepairs(MemberCore core, StoredCalls calls, MapServiceContext context) {
         this.core = core;
@@ -204,8 +206,8 @@ final class QueryCacheRepairs implements MapFeature, AutoCloseable {
     }
 
     private void warn(String map, Throwable failure) {
-        if (!thread.isShutdown() && System.nanoTime() - nextWarning >= 0) {
-            nextWarning = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        if (!thread.isShutdown() && nextWarning.hasPassed()) {
+            nextWarning = Deadline.after(Duration.ofMinutes(1));
             log.warn(
                     "The query caches of map {} may differ from its rows. This member keeps trying to correct them: {}",
                     map,

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import io.throughline.mapstore.common.Queries;
 import io.throughline.mapstore.shard.ConnectionSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
@@ -48,11 +48,7 @@ record ScanSessions(DataSource server, Duration timeout) implements ConnectionSo
     }
 
     static String time(Connection primary) throws SQLException {
-        try (PreparedStatement statement = primary.prepareStatement("SELECT now()::text");
-                ResultSet row = statement.executeQuery()) {
-            row.next();
-            return row.getString(1);
-        }
+        return Queries.prepared(primary, "SELECT now()::text").one(row -> row.getString(1));
     }
 
     /** Sets what {@code SqlTerms.PRIMARY_TIME} reads. */

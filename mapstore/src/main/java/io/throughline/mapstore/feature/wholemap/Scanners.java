@@ -3,6 +3,7 @@ package io.throughline.mapstore.feature.wholemap;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.routing.LiveRoutes;
@@ -29,11 +30,7 @@ import java.util.function.Supplier;
 public final class Scanners implements AutoCloseable {
 
     /** Makes the threads on which scans run. */
-    public static final ThreadFactory THREADS = task -> {
-        Thread thread = new Thread(task, "throughline-scan");
-        thread.setDaemon(true);
-        return thread;
-    };
+    public static final ThreadFactory THREADS = Daemons.named("throughline-scan");
 
     private final GridConfig config;
     private final LiveRoutes routes;

@@ -5,6 +5,7 @@ import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.server.ServerConnectionManager;
 import io.throughline.mapstore.StartRefusedException;
+import io.throughline.mapstore.common.Daemons;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import java.util.concurrent.ScheduledFuture;
@@ -30,11 +31,7 @@ final class WaitingPackets extends ScheduledThreadPoolExecutor {
     private final Node node;
 
     private WaitingPackets(Node node) {
-        super(1, task -> {
-            Thread thread = new Thread(task, "throughline-waiting-packets");
-            thread.setDaemon(true);
-            return thread;
-        });
+        super(1, Daemons.named("throughline-waiting-packets"));
         this.node = node;
     }
 
