@@ -54,6 +54,11 @@ public record HeapLimits(long heap, int largestValue, boolean roundsUp) {
         return heap / 2;
     }
 
+    /** While entries are far below their limit, they may grow by this much before they are added up again. */
+    public long unnoticedGrowth() {
+        return heap / 64;
+    }
+
     /** Above this, empty record stores are dropped. A member with few maps keeps them, because it would soon need them again. */
     public long spareRecordStores() {
         return heap / 16;

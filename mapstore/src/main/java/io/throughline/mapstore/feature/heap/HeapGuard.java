@@ -69,8 +69,10 @@ public final class HeapGuard implements Feature, MapFeature {
     private final MapAdmission admission;
     private final RetainedStatistics statistics;
     private final EmptyStores emptyStores;
+    private final HeapActivity activity;
     private volatile Held held = Held.NOTHING;
     private long checks;
+    private boolean sumIsWanted = true;
     private long nextSum;
     private long nextSweep;
     private volatile boolean closed;
@@ -81,6 +83,7 @@ public final class HeapGuard implements Feature, MapFeature {
         this.engine = core.member().engine();
         this.maps = core.config().storedMaps();
         this.limits = core.heapLimits();
+        this.activity = new HeapActivity(Runtime.getRuntime()::freeMemory, limits.unnoticedGrowth());
         this.mapLanes = core.lanes();
         this.overloads = new Overloads(core.refusals()::answer, core.migrationRetries()::mayCome);
         this.operations =
@@ -167,7 +170,9 @@ public final class HeapGuard implements Feature, MapFeature {
     private void check() {
         outboxes.check();
         gates.check(entriesFillHeap());
-        if (++checks >= nextSum) {
+        sumIsWanted |= activity.callsForSum() || held.evictable() > limitOfEntries() / 2;
+        if (++checks >= nextSum && sumIsWanted) {
+            sumIsWanted = false;
             held = eviction.held();
             nextSum = checks + 1 + (held.stores() + held.neededStores()) / STORE_BYTES_PER_CHECK;
             makeRoom();
