@@ -36,7 +36,19 @@
       <id>faults</id>
       <properties>
         <tests.apart>*</tests.apart>
+        <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
       </properties>
+      <build>
+        <plugins>
+          <!-- The torture of the slow tier and those of the soak keep the shipped 271 partitions. -->
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables><throughline.torture.partitions>23</throughline.torture.partitions></systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

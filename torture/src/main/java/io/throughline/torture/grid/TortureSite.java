@@ -6,6 +6,7 @@ import io.throughline.localmembers.MemberNetwork;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.member.config.HazelcastYaml;
+import io.throughline.torture.workload.KeyGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -69,6 +70,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
                                 OrdersTable.NAME,
                                 OrdersTable.SHARD,
                                 needs.keepFor() ? ", outside-writes: seen-at-once, keep-for: 1h" : "")
+                        + "partitions: " + KeyGroups.PARTITIONS + "\n"
                         + (needs.secure() ? "security: {mode: require}\n" : ""));
         if (!needs.network()) {
             List<String> addresses = MemberSite.super.addresses(ports);
@@ -86,6 +88,7 @@ final class TortureSite implements MemberSite, AutoCloseable {
 
     private void writeHazelcastYaml(List<String> addresses, String networkSettings) {
         String yaml = HazelcastYaml.forMembers(addresses, directory.throughlineYaml())
+                .replaceFirst("(?<=hazelcast.partition.count: )\\d+", Integer.toString(KeyGroups.PARTITIONS))
                 .replace("\n  network:\n", "\n  network:\n" + networkSettings)
                 .replace(
                         "\n    blobs: *written-through\n",

@@ -13,8 +13,8 @@ import java.util.List;
  */
 public final class KeyGroups {
 
-    /** The shipped partition count, which the torture's grid has. */
-    public static final int PARTITIONS = 271;
+    /** The torture's grid has the shipped partition count. A test can ask for fewer, with which a restarted member recovers sooner. */
+    public static final int PARTITIONS = Integer.getInteger("throughline.torture.partitions", 271);
 
     private static final long TURN_NANOS = 100_000_000L;
 
