@@ -29,7 +29,7 @@
 
   <build>
     <plugins>
-      <!-- Servers as an operator makes them, for the tests of other modules. -->
+      <!-- Servers as an operator makes them, and Patience, for the tests of other modules. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -37,7 +37,10 @@
             <id>fixture</id>
             <goals><goal>test-jar</goal></goals>
             <configuration>
-              <includes><include>io/throughline/localpostgres/handmade/*</include></includes>
+              <includes>
+                <include>io/throughline/localpostgres/handmade/*</include>
+                <include>io/throughline/localpostgres/patience/*</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

@@ -5,6 +5,8 @@ import urllib.request
 from dataclasses import dataclass
 from typing import Any, Callable
 
+from patience import PATIENCE
+
 
 @dataclass(frozen=True)
 class Traffic:
@@ -38,7 +40,7 @@ class Counts:
 
     @staticmethod
     def _scrape(url: str) -> str:
-        with urllib.request.urlopen(url, timeout=10) as page:
+        with urllib.request.urlopen(url, timeout=PATIENCE) as page:
             return page.read().decode()
 
 

@@ -13,6 +13,8 @@ from typing import Iterator
 import psycopg
 from hazelcast import HazelcastClient
 
+from patience import PATIENCE
+
 
 @dataclass(frozen=True)
 class GridUnderTest:
@@ -123,7 +125,7 @@ class GridUnderTest:
 
 def _await_stopped(pid: int) -> None:
     """Linux gives SIGSTOP to one thread, and the others go on answering calls until that one gets a processor."""
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + PATIENCE
     while not (states := _thread_states(pid)) <= set("TtZX"):
         assert time.monotonic() < deadline, f"process {pid} does not stop; its threads are in the states {states}"
         time.sleep(0.002)

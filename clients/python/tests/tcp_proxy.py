@@ -4,6 +4,8 @@ import contextlib
 import socket
 import threading
 
+from patience import PATIENCE
+
 # The message that ends a round trip in PostgreSQL's protocol.
 _SYNC = b"S\0\0\0\4"
 
@@ -64,7 +66,7 @@ class TcpProxy:
         server, data = self._held
         server.sendall(data)
         server.shutdown(socket.SHUT_WR)
-        self._held_answers.join(60)
+        self._held_answers.join(PATIENCE)
 
     def fall_silent(self) -> None:
         """To whoever is connected, as a machine that has lost its power. Who connects anew is answered."""

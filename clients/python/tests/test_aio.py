@@ -11,11 +11,13 @@ from throughline import ResilientGrid
 from throughline.futures import succeeded
 from throughline.wakeups import Wakeups
 
+from patience import PATIENCE
+
 
 @pytest.mark.parametrize("name, many", [("put_all", {}), ("put_each", {}), ("get_all", []), ("get_each", [])])
 def test_other_tasks_go_on_while_many_operations_begin(resilient: ResilientGrid, monkeypatch: pytest.MonkeyPatch, name: str, many: Any):
     other_went_on = threading.Event()
-    monkeypatch.setattr("throughline.map_operations.side_by_side", lambda *_: succeeded(other_went_on.wait(10)))
+    monkeypatch.setattr("throughline.map_operations.side_by_side", lambda *_: succeeded(other_went_on.wait(PATIENCE)))
 
     async def other() -> None:
         other_went_on.set()

@@ -17,6 +17,7 @@ from uuid import UUID
 import psycopg
 import pytest
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from throughline import composite_key
 from throughline.key_sql import SeveralColumns
 from throughline.rows import InvalidRow, KeyType
@@ -78,7 +79,7 @@ def ask_java(verb: str, cases: list[Case]) -> list[str]:
     )
     command = ["java", "-XX:TieredStopAtLevel=1", "-cp", f"{build}/lib/*", Path(__file__).with_name("KeySpellings.java")]
     questions = "".join("\t".join(line) + "\n" for line in lines)
-    java = subprocess.run(command, input=questions, capture_output=True, text=True, timeout=120, check=False)
+    java = subprocess.run(command, input=questions, capture_output=True, text=True, timeout=PATIENCE, check=False)
     assert java.returncode == 0, java.stderr
     return [bytes.fromhex(line).decode("utf-16-be", "surrogatepass") for line in java.stdout.splitlines()]
 

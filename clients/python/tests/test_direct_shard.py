@@ -24,6 +24,7 @@ from throughline.statements import Kind
 
 from conftest import fresh_key, fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 
 SHARD = "shard-1"
@@ -100,7 +101,7 @@ def from_standbys(settings: Settings, row: Row) -> Iterator[Row]:
     """Its standbys have answered once."""
     maps = {name: replace(map, read_from=ReadFrom.STANDBY) for name, map in settings.maps.items()}
     shard = DirectShard(replace(settings, maps=maps), SHARD)
-    until = time.monotonic() + 30
+    until = time.monotonic() + PATIENCE
     while answers_of_standby(shard, maps["kv"]) is None:
         assert time.monotonic() < until, "no standby answers"
     yield replace(row, shard=shard, settings=replace(settings, maps=maps))
@@ -122,7 +123,7 @@ def test_what_standbys_answer_is_what_the_primary_has_and_never_outdated(from_st
             row.put(f"put {number}")
             assert [column.result() for column in read_together(row, *keys)] == [f"put {number}", *[None] * 5]
         assert answers_of_standby(row.shard, row.settings.maps["kv"], row.key) is None
-    until = time.monotonic() + 30
+    until = time.monotonic() + PATIENCE
     while answers_of_standby(row.shard, row.settings.maps["kv"], row.key) != {row.key: "put 9"}:
         assert time.monotonic() < until, "the standbys answer no more"
 
@@ -156,7 +157,7 @@ def test_standbys_answer_in_every_format(from_standbys: Row, grid: GridUnderTest
     with grid.connect(SHARD) as connection:
         insert = sql.SQL("INSERT INTO {} (key, partition, value, written_at) VALUES (%s, 2, %s, now())")
         connection.execute(insert.format(sql.Identifier(map, "entries")), (key, value))
-    until = time.monotonic() + 30
+    until = time.monotonic() + PATIENCE
     while not (found := answers_of_standby(from_standbys.shard, from_standbys.settings.maps[map], key)):
         assert time.monotonic() < until, "no standby answers"
     assert found == {key: value}

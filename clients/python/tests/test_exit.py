@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 
 TESTS = Path(__file__).parent
@@ -41,7 +42,7 @@ def run_python(*arguments: object) -> list[str]:
         env={**os.environ, "PYTHONPATH": str(TESTS.parent)},
         capture_output=True,
         text=True,
-        timeout=120,
+        timeout=PATIENCE,
         check=False,
     )
     assert answer.returncode == 0 and "Traceback" not in answer.stderr, answer.stderr

@@ -17,9 +17,9 @@ def test_after_the_ttl_a_get_refills_from_the_shard(kv: BlockingMap, key: str, s
     shards.overwrite("kv", key, "changed by SQL")
 
     assert counts.during(lambda: kv.get(key)) == ("put", Traffic(stores=0, loads=0)), "memory served it"
-    await_gone(kv, key)
     # Hazelcast keeps time in whole seconds, from some moment within the set.
-    assert sent + TTL_SECONDS - 1 <= time.monotonic() <= written + TTL_SECONDS + 2
+    await_gone(kv, key, end=written + TTL_SECONDS + 2)
+    assert sent + TTL_SECONDS - 1 <= time.monotonic()
     assert len(shards.rows("kv", key)) == 1
 
     assert counts.during(lambda: kv.get(key)) == ("changed by SQL", Traffic(stores=0, loads=1)), "the shard served it"

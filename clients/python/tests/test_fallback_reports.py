@@ -9,6 +9,7 @@ from typing import Any
 import throughline
 from conftest import fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from hazelcast import HazelcastClient
 from test_stalled_member import owner
 from throughline import ServedBy
@@ -17,7 +18,7 @@ from throughline import ServedBy
 def samples(grid: GridUnderTest, since: float) -> list[dict[str, Any]]:
     """Of one member: each hears of everything."""
     url = grid.metrics_urls[0].replace("/metrics", f"/console/grid.json?since={since * 1000:.0f}")
-    with urllib.request.urlopen(url, timeout=10) as answer:
+    with urllib.request.urlopen(url, timeout=PATIENCE) as answer:
         figures = json.load(answer)
     return next(member["samples"] for member in figures["members"] if member["address"] == grid.members[0])
 
@@ -37,7 +38,7 @@ def test_fallbacks_and_open_breakers_of_both_kinds_of_map_show(grid: GridUnderTe
             asyncio.run(put_all())
 
         # Nobody asks again, so the breakers stay open.
-        deadline = time.monotonic() + 60
+        deadline = time.monotonic() + PATIENCE
         fallbacks = breakers = 0
         while (fallbacks < 2 * len(keys) or breakers == 0) and time.monotonic() < deadline:
             time.sleep(0.5)

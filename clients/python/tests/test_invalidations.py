@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from conftest import PATIENT, Open, fresh_key
+from patience import PATIENCE
 from hazelcast import HazelcastClient
 from hazelcast.errors import ClientOfflineError, HazelcastError
 from hazelcast.future import Future as CacheFuture
@@ -294,7 +295,7 @@ def test_members_drop_the_copies_of_many_keys(
     eventually(lambda: all(partitions.get_partition_owner(partitions.get_partition_id(key)) in connections for key in keys))
 
     for answer in resilient._operations("kv")._invalidations.of_all(keys).values():
-        answer.result(60)
+        answer.result(PATIENCE)
 
     assert stock.get_all(keys).result() == {}
     assert sum(first_messages.values()) == (len(keys) if members_are_new else 0)

@@ -16,6 +16,7 @@ import throughline
 from conftest import PATIENT, Open, changed_settings
 from grid_errors import GridError
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from hazelcast import HazelcastClient
 from hazelcast.config import IntType
 from hazelcast.errors import HazelcastError
@@ -61,7 +62,7 @@ def rows(grid: GridUnderTest, clients: Clients, name: str) -> Iterator[Shards]:
 
 
 def eventually(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.05)

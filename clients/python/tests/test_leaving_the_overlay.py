@@ -3,6 +3,7 @@
 import time
 
 from conftest import fresh_key
+from patience import PATIENCE
 from throughline import ServedBy
 
 
@@ -14,7 +15,7 @@ def test_a_read_does_not_go_back_to_an_older_value(open_resilient, kv, key):
     # A condition that fails puts its key into the overlay, and evicts nothing.
     assert not resilient.put_if_absent(key, "other").applied
 
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + PATIENCE
     while (reading := resilient.get(key)).served_by != ServedBy.CACHE:
         assert time.monotonic() < deadline
         time.sleep(0.1)

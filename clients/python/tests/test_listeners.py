@@ -10,8 +10,7 @@ from hazelcast.errors import HazelcastError
 from hazelcast.proxy.map import BlockingMap
 
 from memory import await_gone
-
-WITHIN_SECONDS = 20
+from patience import PATIENCE
 
 
 class Events:
@@ -22,7 +21,7 @@ class Events:
         return lambda event: self._queue.put((kind, event.key, event.value, event.old_value))
 
     def next(self) -> tuple[str, Any, Any, Any]:
-        return self._queue.get(timeout=WITHIN_SECONDS)
+        return self._queue.get(timeout=PATIENCE)
 
     def assert_none_left(self) -> None:
         assert self._queue.empty()

@@ -11,38 +11,41 @@ import pytest
 import throughline
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import PATIENCE, latency_bound
 from shards import Shards
 from throughline import ServedBy
 
-# On two busy cores. A lane whose every thread waits for the row takes five seconds.
-SOON = 2
-# Reads of a locked table give up after the direct-timeout of 15 s.
-BEFORE_READS_GIVE_UP = 10
 
-
+@latency_bound(2)
 def test_it_holds_up_no_other_keys_direct_write_and_its_own_says_who_has_locked_it(
-    open_resilient: Open, grid: GridUnderTest, key: str, shards: Shards
+    open_resilient: Open, grid: GridUnderTest, key: str, shards: Shards, within: float
 ):
-    map = open_resilient().map("kv")
+    map = open_resilient(fallback={"direct-timeout": "10m"}).map("kv")
+    impatient = open_resilient(fallback={"direct-timeout": "9s"}).map("kv")
     map.put(key, "before")
     shard = shards.owner(key)
-    with ThreadPoolExecutor(9) as threads, grid.connect(shard) as psql:
+    with ThreadPoolExecutor(18) as threads, grid.connect(shard) as psql:
         with psql.transaction(force_rollback=True):
             psql.execute("SELECT FROM kv.entries WHERE key = %s FOR UPDATE", (key,))
             # Twice as many as there are connections, and one that the cache is asked for first.
-            held = [threads.submit(map.remove, key) for _ in range(8)] + [threads.submit(map.put, key, "new")]
+            held, given_up = (
+                [threads.submit(each.remove, key) for _ in range(8)] + [threads.submit(each.put, key, "new")] for each in (map, impatient)
+            )
             time.sleep(0.3)  # they have met the lock
             for _ in range(50):
                 other = fresh_key_where(lambda other: shards.owner(other) == shard)
                 begun = time.monotonic()
                 map.put_if_absent(other, "v")
-                assert time.monotonic() - begun < SOON
-            for each in held:
+                assert time.monotonic() - begun < within
+            for each in given_up:
                 with pytest.raises((throughline.RefusedError, throughline.UnknownOutcomeError)) as refused:
-                    each.result(30)
+                    each.result(PATIENCE)
                 assert refused.value.code == "ROW_LOCKED"
                 assert f"its row is locked by session {psql.info.backend_pid} (" in str(refused.value)
                 assert f"SELECT pg_terminate_backend({psql.info.backend_pid})" in str(refused.value)
+            assert not any(each.done() for each in held)
+        for each in held:
+            each.result(PATIENCE)
         assert map.remove(key) is ServedBy.SHARD
 
 
@@ -75,7 +78,7 @@ def test_reads_of_a_locked_table_hold_up_no_other_map_and_are_answered_when_it_i
     open_resilient: Open, grid: GridUnderTest, shards: Shards, begin: Begin
 ):
     # What was written directly is read directly for as long as that.
-    resilient = open_resilient(fallback={"overlay": "1m"})
+    resilient = open_resilient(fallback={"overlay": "10m", "direct-timeout": "10m"})
     keys = [fresh_key_where(lambda key: shards.owner(key) == "shard-1") for _ in range(8)]
     for key in keys:
         assert resilient.map("kv").put_if_absent(key, "v").applied
@@ -85,15 +88,16 @@ def test_reads_of_a_locked_table_hold_up_no_other_map_and_are_answered_when_it_i
         held = [begin(resilient, "kv", "get", key) for key in keys]
         time.sleep(0.3)  # they have met the lock
         for key in keys:
-            assert begin(resilient, "blobs", "get", key).result(BEFORE_READS_GIVE_UP).value == b"v"
-            assert begin(resilient, "blobs", "replace", key, b"v", b"w").result(BEFORE_READS_GIVE_UP).applied
-            begin(resilient, "blobs", "put", key, b"x").result(BEFORE_READS_GIVE_UP)
+            assert begin(resilient, "blobs", "get", key).result(PATIENCE).value == b"v"
+            assert begin(resilient, "blobs", "replace", key, b"v", b"w").result(PATIENCE).applied
+            begin(resilient, "blobs", "put", key, b"x").result(PATIENCE)
         assert not any(each.done() for each in held)
-    assert [each.result(BEFORE_READS_GIVE_UP).value for each in held] == ["v"] * len(keys)
+    assert [each.result(PATIENCE).value for each in held] == ["v"] * len(keys)
 
 
+@latency_bound(4)
 def test_a_read_of_a_table_that_stays_locked_fails_in_time(
-    open_resilient: Open, grid: GridUnderTest, shards: Shards, begin: Begin
+    open_resilient: Open, grid: GridUnderTest, shards: Shards, begin: Begin, within: float
 ):
     resilient = open_resilient(connections={"socket-timeout": "1s"}, fallback={"direct-timeout": "2s", "overlay": "1m"})
     keys = [fresh_key_where(lambda key: shards.owner(key) == "shard-1") for _ in range(8)]
@@ -103,7 +107,7 @@ def test_a_read_of_a_table_that_stays_locked_fails_in_time(
         psql.execute(LOCK)
         for each in [begin(resilient, "kv", "get", key) for key in keys]:
             with pytest.raises(throughline.RefusedError) as refused:
-                each.result(2 + SOON)
+                each.result(within)
             assert refused.value.code == "SHARD_UNAVAILABLE"
             assert "within 2000 ms (fallback.direct-timeout); the last failure: canceling statement due to lock" in str(
                 refused.value

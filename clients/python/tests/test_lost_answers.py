@@ -14,6 +14,7 @@ from throughline.failures import Patience
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
 from memory import await_gone
+from patience import PATIENCE
 from shards import Shards
 from tcp_proxy import TcpProxy
 
@@ -56,12 +57,12 @@ def test_a_write_whose_answer_is_lost_takes_effect_once(
     with ThreadPoolExecutor(1) as thread:
         lost = proxy.lose_the_answer_to(key.encode())
         answered = thread.submit(call, map, key)
-        assert lost.wait(5)
+        assert lost.wait(PATIENCE)
         (sent,) = shards.rows("kv", key)
         assert sent.value == value and sent.operations[1:] == before
         assert not answered.done()
         proxy.heal()
-        assert answered.result(10) == answer
+        assert answered.result(PATIENCE) == answer
     (row,) = shards.rows("kv", key)
     assert (row.value, row.attempts) == (value, sent.attempts)
     assert row.not_before > sent.not_before
@@ -74,10 +75,10 @@ def test_a_write_whose_answer_is_lost_does_not_overwrite_what_came_after_it(
     with ThreadPoolExecutor(1) as thread:
         lost = proxy.lose_the_answer_to(key.encode())
         answered = thread.submit(map.put_if_absent, key, "first")
-        assert lost.wait(5)
+        assert lost.wait(PATIENCE)
         assert resilient.map("kv").replace(key, "first", "second").applied
         proxy.heal()
-        assert answered.result(10) == Decision(True, None)
+        assert answered.result(PATIENCE) == Decision(True, None)
     assert shards.value("kv", key) == "second"
     assert map.get(key).value == "second"
 
@@ -150,7 +151,7 @@ def test_the_key_of_an_unknown_write_is_evicted_after_its_cutoff(map, kv, proxy,
         kv.set(key, "old", ttl=600)
         with patch.object(HeldFailures, "report_at", lambda _, moment, report: reports.put(report)):
             call = thread.submit(map.remove, key)
-            report = reports.get(timeout=60)
+            report = reports.get(timeout=PATIENCE)
         try:
             await_gone(kv, key)
             kv.set(key, "old", ttl=600)

@@ -24,6 +24,7 @@ from throughline.write_queues import WriteQueues
 
 from conftest import fresh_key
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 from test_overload import await_hanging_client, held_row
 
@@ -151,7 +152,7 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
         removed.result(10)
     if not shard_is_slow:
         # A busy machine makes the shard slow now and then, and such a removal rightly does not count.
-        deadline = time.monotonic() + 60
+        deadline = time.monotonic() + PATIENCE
         while not route.breaker(Work.WRITE).is_open and time.monotonic() < deadline:
             remove().result(10)
     assert route.breaker(Work.WRITE).is_open is not shard_is_slow

@@ -10,6 +10,7 @@ import pytest
 import throughline
 from conftest import changed_settings, fresh_key
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from prometheus_client import CollectorRegistry
 
 PROMISED = Path(__file__).parents[3] / "docs" / "public" / "metrics.txt"
@@ -58,7 +59,7 @@ def test_operations_are_counted_by_way_and_outcome(registry: CollectorRegistry, 
         ("put_if_absent", "shard", "done"): 1,
     }
     # Who waits for an operation is told a moment before it is counted.
-    deadline = time.monotonic() + 10
+    deadline = time.monotonic() + PATIENCE
     while counts(registry) != expected and time.monotonic() < deadline:
         time.sleep(0.01)
     assert counts(registry) == expected

@@ -11,6 +11,7 @@ import throughline
 import yaml
 from conftest import changed_settings, fresh_key
 from movable_shards import DATABASE, RECEIVER, SESSIONS, SOURCE, MovableShards
+from patience import PATIENCE
 from throughline import server
 
 
@@ -35,7 +36,7 @@ def connect(grid, database, tmp_path):
 
 
 def wait_for(condition):
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.02)

@@ -10,6 +10,7 @@ import pytest
 import throughline
 from conftest import Open, fresh_key
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 from test_shared_commits import piling_up
 from throughline.futures import succeeded
@@ -50,7 +51,7 @@ def test_a_burst_on_one_key_waits_for_a_frozen_member_once(open_resilient: Open,
     with grid.stalled(f"{member.address.host}:{member.address.port}"):
         with piling_up(resilient):
             puts = [kv.put(key, str(number)) for number in range(100)]
-        assert {put.result(60) for put in puts} == {throughline.ServedBy.SHARD}
+        assert {put.result(PATIENCE) for put in puts} == {throughline.ServedBy.SHARD}
     assert (len(attempts), shards.value("kv", key)) == (1, "99")
 
 

@@ -12,6 +12,7 @@ from throughline import ServedBy
 
 from conftest import Open, fresh_key, from_new_thread
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 from test_key_formats import eventually
 
@@ -85,7 +86,7 @@ def test_an_operation_past_the_queue_limit_ends_at_once(
                 *let_in, beyond = (from_new_thread(map._operations.put, key, "late") for _ in range(3))
             waiting += let_in
             with pytest.raises(throughline.UnknownOutcomeError) as unknown:
-                beyond.result(60)
+                beyond.result(PATIENCE)
             assert unknown.value.code == "OVERLOADED"
             assert "the cache gave no answer, and 2 writes" in str(unknown.value)
             with pytest.raises(throughline.RefusedError, match="OVERLOADED"):
@@ -121,6 +122,6 @@ def test_a_slow_shard_is_not_its_members_fault(open_resilient: Open, grid: GridU
             time.sleep(0.4)
             assert not any(put.done() for put in puts)
         for put in puts:
-            put.result(60)
+            put.result(PATIENCE)
     assert resilient._fallbacks.breakers.open == 0
     eventually(lambda: map.put(key, "after") is ServedBy.CACHE)

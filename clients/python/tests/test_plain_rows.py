@@ -10,6 +10,7 @@ import pytest
 import yaml
 from conftest import PATIENT, Open, changed_settings
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from hazelcast import HazelcastClient
 from shards import Shards
 from throughline import Decision, ServedBy
@@ -25,7 +26,7 @@ def test_conditional_writes_and_the_overlay_keep_the_row(open_resilient: Open, c
     assert resilient.replace(key, "first", "second").applied
     assert stock.get(key) == "second"
 
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + PATIENCE
     while resilient.get(key).served_by != ServedBy.CACHE:
         assert time.monotonic() < deadline
         time.sleep(0.05)
@@ -67,7 +68,7 @@ def test_a_direct_read_lets_the_idle_time_begin_anew(open_resilient: Open, grid:
         shard.execute("UPDATE plain_rows.entries SET max_idle_ms = 10800000, ttl_ms = 0, expires_at = now() + '1 hour' WHERE key = %s", (key,))
         assert resilient.get(key).served_by is ServedBy.SHARD
 
-        deadline = time.monotonic() + 60
+        deadline = time.monotonic() + PATIENCE
         while shard.execute("SELECT 1 FROM plain_rows.entries WHERE key = %s AND expires_at < now() + '2 hours'", (key,)).fetchone():
             assert time.monotonic() < deadline
             time.sleep(0.05)

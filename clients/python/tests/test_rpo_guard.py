@@ -14,6 +14,7 @@ from throughline import Decision, ServedBy
 
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 
 # Nobody has this name, so no commit is released.
@@ -69,7 +70,7 @@ class Replication:
 
 
 def _await(condition) -> None:
-    deadline = time.monotonic() + 5
+    deadline = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.02)
@@ -125,7 +126,7 @@ def test_a_commit_whose_wait_was_cancelled_is_not_acknowledged(
         replication.await_waiting_commits()
         replication.cancel_waiting_commits()
         with pytest.raises(throughline.UnknownOutcomeError) as unknown:
-            answered.result(5)
+            answered.result(PATIENCE)
     assert unknown.value.code == "NOT_REPLICATED"
     assert "it was committed on the primary, and no standby has confirmed it" in str(unknown.value)
     assert shards.value("kv", key) == "during"
@@ -139,7 +140,7 @@ def test_a_commit_released_by_emptying_the_standby_names_is_not_acknowledged(
         replication.await_waiting_commits()
         replication.set("")
         with pytest.raises(throughline.UnknownOutcomeError) as unknown:
-            answered.result(5)
+            answered.result(PATIENCE)
     assert unknown.value.code == "NOT_REPLICATED"
 
 
@@ -184,7 +185,7 @@ def test_a_commit_that_waits_longer_than_the_socket_timeout_is_sent_again_and_ta
             replication.await_waiting_commits()
             time.sleep(1.5)
             assert not answered.done()
-        assert answered.result(10) == Decision(True, None)
+        assert answered.result(PATIENCE) == Decision(True, None)
     (row,) = shards.rows("kv", key)
     assert (row.value, len(row.operations)) == ("slow", 2)
 
@@ -202,8 +203,8 @@ def test_a_row_whose_commit_waits_for_the_standbys_is_waited_for(
             second = threads.submit(map.remove, key)
             time.sleep(4)  # a third of the timeout, and some
             assert not second.done()
-        assert first.result(10) is ServedBy.SHARD
-        assert second.result(10) is ServedBy.SHARD
+        assert first.result(PATIENCE) is ServedBy.SHARD
+        assert second.result(PATIENCE) is ServedBy.SHARD
 
 
 def test_whoever_chooses_availability_is_acknowledged_on_one_machine(

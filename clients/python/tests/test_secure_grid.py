@@ -16,6 +16,7 @@ import throughline
 import yaml
 from hazelcast.core import HazelcastJsonValue
 from pip._vendor import certifi
+from patience import PATIENCE
 from secure_grid import PASSWORD, TARGET, SecureGrid, running
 from test_compact import Customer, CustomerSerializer
 from test_docs import SECURITY_PAGE
@@ -58,7 +59,7 @@ def assert_denied(words: str, call: Callable[..., Any], *arguments: Any) -> None
 
 
 def until(condition: Callable[[], Any]) -> None:
-    end = time.monotonic() + 60
+    end = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < end
         time.sleep(0.05)
@@ -228,7 +229,7 @@ class StockProgram:
             assert count
         environment = {**os.environ, "GRID_PASSWORD": password}
         ended = subprocess.run(
-            self._command, input=text, cwd=self._secure.application, env=environment, capture_output=True, text=True, timeout=120, check=False
+            self._command, input=text, cwd=self._secure.application, env=environment, capture_output=True, text=True, timeout=PATIENCE, check=False
         )
         return ended.stdout + ended.stderr
 
@@ -255,7 +256,7 @@ ONE_TRY = {r"(?<=timeout=)30|(?<=Millis: )30000": "0"}
 
 def test_the_snippet_of_up_works_as_printed(secure: SecureGrid, shop: ResilientGrid) -> None:
     snippet = secure.output_of_up.split("\nPython   ")[1].split("\n\n")[0].replace("\n" + " " * 9, "\n")
-    subprocess.run([sys.executable, "-c", snippet], check=True, timeout=120)
+    subprocess.run([sys.executable, "-c", snippet], check=True, timeout=PATIENCE)
     assert shop.map("kv").get("a").value == "hello"
 
 

@@ -9,6 +9,7 @@ import psycopg
 import pytest
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from psycopg import sql
 from shards import Shards
 from test_pooler import behind_pgbouncer
@@ -33,7 +34,7 @@ def unusual_role(grid: GridUnderTest, shards: Shards) -> Iterator[None]:
             for name, preferred, _ in SETTINGS:
                 superuser.execute(sql.SQL("ALTER ROLE throughline " + change).format(sql.Identifier(name), preferred))
             (position,) = superuser.execute("SELECT pg_current_wal_flush_lsn()").fetchall()[0]
-            until = time.monotonic() + 60
+            until = time.monotonic() + PATIENCE
             while superuser.execute("SELECT 1 FROM pg_stat_replication WHERE replay_lsn < %s", (position,)).fetchall():
                 assert time.monotonic() < until, "the standbys do not replay"
                 time.sleep(0.01)

@@ -11,6 +11,8 @@ from throughline.futures import failed
 from throughline.operation import Operation, Verb
 from throughline.side_by_side import Call, Pace, all_written, answers, outcomes, side_by_side
 
+from patience import PATIENCE
+
 PACE = Pace(at_once=64, patience=60)
 
 
@@ -29,7 +31,7 @@ def test_the_results_come_in_the_order_of_the_calls():
         all = side_by_side(
             calls({key: lambda key=key: threads.submit(lambda: -key) for key in range(1000)}), PACE, answers
         )
-        assert list(all.result(10).items()) == [(key, -key) for key in range(1000)]
+        assert list(all.result(PATIENCE).items()) == [(key, -key) for key in range(1000)]
 
 
 def test_writes_are_refused_only_if_none_is_stored():
@@ -80,7 +82,7 @@ def test_only_so_many_are_under_way():
         return 0
 
     with ThreadPoolExecutor(2) as threads:
-        side_by_side(calls({key: call for key in range(2000)}), PACE, answers).result(10)
+        side_by_side(calls({key: call for key in range(2000)}), PACE, answers).result(PATIENCE)
     assert 2 <= most <= 64
 
 

@@ -8,12 +8,13 @@ import throughline
 from hazelcast import HazelcastClient
 from hazelcast.proxy.map import BlockingMap
 from throughline import ServedBy
+from throughline.breaker import Breaker
 
 from conftest import fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import PATIENCE, latency_bound
 from shards import Shards
 
-CACHE_TIMEOUT = 0.25
 TTL_SECONDS = 5
 
 
@@ -37,8 +38,29 @@ def timed(call) -> tuple[object, float]:
     return answer, time.monotonic() - begun
 
 
+@pytest.fixture
+def timeouts(monkeypatch: pytest.MonkeyPatch) -> list[Breaker]:
+    """Gets an element for each call that has waited for its member in vain."""
+    noted: list[Breaker] = []
+    failed = Breaker.failed
+
+    def note(breaker: Breaker) -> None:
+        noted.append(breaker)
+        failed(breaker)
+
+    monkeypatch.setattr(Breaker, "failed", note)
+    return noted
+
+
+@latency_bound(TTL_SECONDS)
 def test_a_stalled_member_costs_a_few_timeouts_and_nothing_goes_back(
-    grid: GridUnderTest, client: HazelcastClient, kv: BlockingMap, resilient: throughline.ResilientGrid, shards: Shards
+    grid: GridUnderTest,
+    client: HazelcastClient,
+    kv: BlockingMap,
+    resilient: throughline.ResilientGrid,
+    shards: Shards,
+    timeouts: list[Breaker],
+    within: float,
 ):
     map = resilient.map("kv")
     member = grid.members[0]
@@ -52,28 +74,30 @@ def test_a_stalled_member_costs_a_few_timeouts_and_nothing_goes_back(
         assert kv.get(key) == "before"
 
     last: dict[str, str] = {}
-    puts, gets = [], []
+    puts = []
     with grid.stalled(member):
         for round in range(5):
             for key in keys:
                 last[key] = f"round {round}"
                 puts.append(timed(lambda: map.put(key, last[key])))
-                gets.append(timed(lambda: map.get(key).value))
-                assert gets[-1][0] == last[key]
+                assert map.get(key).value == last[key]
+        timeouts_of_puts = len(timeouts)
         removed, absent = keys[0], keys[1]
         map.remove(removed)
         assert map.put_if_absent(absent, "too late").current == last[absent]
         del last[removed]
         # What is only read is passed by as well, and read from the shard.
-        unread = [fresh_key_where(lambda key: owner(client, key) == member) for _ in range(12)]
-        reads = [timed(lambda: map.get(key)) for key in unread]
-        assert {reading.served_by for reading, _ in reads} == {ServedBy.SHARD}
+        unread = [fresh_key_where(lambda key: owner(client, key) == member) for _ in range(30)]
+        reads = [map.get(key) for key in unread]
+        timeouts_of_reads = len(timeouts) - timeouts_of_puts
+        assert {reading.served_by for reading in reads} == {ServedBy.SHARD}
 
     assert {served for served, _ in puts} == {ServedBy.SHARD}
     # Three calls open the breaker of each shard, and later a second has a probe.
-    assert sum(seconds >= CACHE_TIMEOUT for _, seconds in puts) <= 2 * 3 + 4
-    assert sum(seconds >= CACHE_TIMEOUT for _, seconds in gets + reads) <= 2 * 3 + 4
-    assert max(seconds for _, seconds in puts) < TTL_SECONDS
+    # Without a breaker, every call would time out.
+    assert 2 * 3 <= timeouts_of_puts <= len(puts) // 2
+    assert 3 <= timeouts_of_reads <= len(reads) // 2
+    assert max(seconds for _, seconds in puts) < within
 
     # It wakes, and runs what it had: its attempts come to rows that have taken a later deadline.
     until = time.monotonic() + TTL_SECONDS + 1
@@ -88,7 +112,7 @@ def test_a_stalled_member_costs_a_few_timeouts_and_nothing_goes_back(
     assert kv.get(removed) is None
 
     # It is asked again.
-    until = time.monotonic() + 60
+    until = time.monotonic() + PATIENCE
     while map.put(keys[0], "after") is not ServedBy.CACHE:
         assert time.monotonic() < until
     assert shards.value("kv", keys[0]) == "after"

@@ -13,7 +13,7 @@ import throughline
 from grid_under_test import GridUnderTest
 from steady_load import Period, SteadyLoad
 
-pytestmark = pytest.mark.soak
+pytestmark = [pytest.mark.soak, pytest.mark.latency]
 
 DIRECTORY = Path(__file__).resolve().parents[1] / "target" / "load-grid"
 RECOVERY_SECONDS = 5

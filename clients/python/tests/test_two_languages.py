@@ -12,6 +12,7 @@ import throughline
 
 from conftest import fresh_key
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from shards import Shards
 
 pytestmark = pytest.mark.soak
@@ -86,7 +87,7 @@ def test_every_step_counts_once_whoever_makes_it(grid: GridUnderTest, shards: Sh
             time.sleep(0.5)
         for thread in threads:
             thread.join()
-        output, _ = java.communicate(timeout=60)
+        output, _ = java.communicate(timeout=PATIENCE)
         assert java.returncode == 0
         (result,) = (line for line in output.splitlines() if line.startswith("counted "))
         java_applied, java_unknown, java_went_back = (int(number) for number in result.split()[1:])

@@ -15,6 +15,7 @@ import pytest
 import throughline
 from conftest import PATIENT, changed_settings, from_new_thread
 from grid_under_test import GridUnderTest
+from patience import PATIENCE
 from hazelcast import HazelcastClient
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
@@ -193,7 +194,7 @@ def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(resilient, databa
             customers.put(third, value(name="Edsger")),
             from_new_thread(customers.put, second, value(name="Grace Hopper")),
         ]
-    assert {put.result(60) for put in puts} == {ServedBy.SHARD}
+    assert {put.result(PATIENCE) for put in puts} == {ServedBy.SHARD}
     query = 'SELECT name, "100%% sure?" FROM customers WHERE id = ANY (%s) ORDER BY id'
     assert database.execute(query, [[first, second, third]]).fetchall() == [("Ada", None), ("Grace Hopper", 2), ("Edsger", None)]
 
@@ -201,7 +202,7 @@ def test_a_batch_writes_each_puts_own_columns_and_skips_no_put(resilient, databa
         refused = customers.put(bad, value(name="bad", share=-1))
         others = [customers.put(first, value(name="Ada Lovelace")), customers.remove(second), customers.remove(third)]
     assert refused.exception(60).code == "DATABASE_REFUSED"
-    assert {call.result(60) for call in others} == {ServedBy.SHARD}
+    assert {call.result(PATIENCE) for call in others} == {ServedBy.SHARD}
     assert database.execute(query, [[first, second, third, bad]]).fetchall() == [("Ada Lovelace", None)]
 
 
@@ -349,7 +350,7 @@ def test_a_batch_removes_only_the_rows_of_its_keys(resilient, database, monkeypa
     database.execute("INSERT INTO order_lines SELECT line, id FROM generate_series(1, 2) AS line, unnest(%s) AS id", [[key, other]])
     with piling_up(resilient):
         removes = [lines.remove(composite_key(key, 1)), lines.remove(composite_key(other, 2))]
-    assert {remove.result(60) for remove in removes} == {ServedBy.SHARD}
+    assert {remove.result(PATIENCE) for remove in removes} == {ServedBy.SHARD}
     left = database.execute('SELECT "order %%s", line FROM order_lines WHERE "order %%s" = ANY (%s) ORDER BY 1', [[key, other]])
     assert left.fetchall() == [(key, 2), (other, 1)]
 

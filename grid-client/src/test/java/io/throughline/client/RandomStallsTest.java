@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code -Dthroughline.stalls.seconds=60}.
  */
 @Tag("soak")
+@Tag("latency")
 @ExtendWith(SharedGrid.Once.class)
 class RandomStallsTest {
 

@@ -47,6 +47,18 @@ class ShardDownTest {
 
     @Test
     void its_puts_fail_as_the_shards_and_the_other_shards_puts_go_through_the_cache() throws Exception {
+        putWhileAShardHangs();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void a_put_fails_soon_after_the_direct_timeout() throws Exception {
+        assertThat(putWhileAShardHangs()).isLessThan(Duration.ofSeconds(8));
+    }
+
+    /** Returns how long the first put took to fail. */
+    private Duration putWhileAShardHangs() throws Exception {
         try (TestClient client = TestClient.of(grid, LIMITS).warmUp(grid)) {
             ResilientMap<String> kv = client.kv();
             List<String> sick = grid.freshKeysOn("shard-1", 600);
@@ -57,8 +69,11 @@ class ShardDownTest {
             long begun = System.nanoTime();
             ThroughlineException failure =
                     catchThrowableOfType(UnknownOutcomeException.class, () -> kv.put(sick.get(0), "v"));
-            assertThat(failure).hasMessageContaining("shard-1").hasMessageContaining(sick.get(0));
-            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
+            assertThat(failure)
+                    .hasMessageContaining("shard-1")
+                    .hasMessageContaining(sick.get(0))
+                    .hasMessageContaining("3000 ms");
+            Duration took = Duration.ofNanos(System.nanoTime() - begun);
 
             List<CompletableFuture<ServedBy>> puts = new ArrayList<>();
             sick.forEach(key -> puts.add(kv.putAsync(key, "v").toCompletableFuture()));
@@ -87,6 +102,7 @@ class ShardDownTest {
                     .ignoreExceptions()
                     .until(() -> kv.put(sick.get(1), "after") == ServedBy.CACHE);
             assertThat(kv.get(sick.get(1)).value()).isEqualTo("after");
+            return took;
         }
     }
 

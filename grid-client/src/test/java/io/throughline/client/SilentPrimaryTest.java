@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -25,6 +26,18 @@ class SilentPrimaryTest {
 
     @Test
     void members_and_a_resilient_client_write_soon_after_the_promotion(SharedGrid grid) throws InterruptedException {
+        // A write that does not find the new primary fails by its own timeout.
+        writeAfterAPromotion(grid, PATIENCE);
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void the_first_writes_after_the_promotion_take_less_than_ten_seconds(SharedGrid grid) throws InterruptedException {
+        writeAfterAPromotion(grid, AFTER_PROMOTION);
+    }
+
+    private static void writeAfterAPromotion(SharedGrid grid, Duration within) throws InterruptedException {
         List<String> keys = grid.freshKeysOn("shard-1", 60);
         Node old = grid.shards().shard("shard-1").primary();
         IMap<String, String> plain = grid.client().getMap("kv");
@@ -44,7 +57,7 @@ class SilentPrimaryTest {
                             Stream.of(client.kv().putIfAbsentAsync(later.get(0), "written")))
                     .map(write -> write.toCompletableFuture())
                     .toArray(CompletableFuture<?>[]::new);
-            assertThat(CompletableFuture.allOf(writes)).succeedsWithin(AFTER_PROMOTION);
+            assertThat(CompletableFuture.allOf(writes)).succeedsWithin(within);
             assertThat(TestClient.rows(grid, later).values())
                     .hasSameSizeAs(later)
                     .containsOnly("written");

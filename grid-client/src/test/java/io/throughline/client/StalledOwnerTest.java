@@ -1,8 +1,11 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
+import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.localmembers.MemberProcess;
@@ -13,6 +16,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -114,23 +119,38 @@ class StalledOwnerTest {
     }
 
     @Test
+    void only_the_first_puts_and_single_probes_are_sent_to_the_stalled_member() {
+        putPastAStalledOwner(60);
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
     void the_first_puts_cost_the_timeout_and_the_others_next_to_nothing() {
-        MemberProcess owner = grid.member(2);
-        List<String> keys = keysOf(owner, 300);
         long allowance = 3 * millisOfADirectWrite();
+        PutMillis millis = putPastAStalledOwner(300);
+        assertThat(median(millis.sent())).isLessThanOrEqualTo(CACHE_TIMEOUT.toMillis() + 50 + allowance);
+        assertThat(median(millis.direct())).isLessThanOrEqualTo(20 + allowance);
+    }
+
+    /** The latencies of the puts that were first sent to the member, and of those that went straight to the shard. */
+    private record PutMillis(List<Long> sent, List<Long> direct) {}
+
+    private PutMillis putPastAStalledOwner(int count) {
+        MemberProcess owner = grid.member(2);
+        List<String> keys = keysOf(owner, count);
         owner.pause();
-        List<Long> first = new ArrayList<>();
-        List<Long> later = new ArrayList<>();
+        List<Long> sent = new ArrayList<>();
+        List<Long> direct = new ArrayList<>();
         for (String key : keys) {
+            String value = "the value of " + key;
             long begun = System.nanoTime();
-            assertThat(kv.put(key, "v")).isEqualTo(ServedBy.SHARD);
+            assertThat(kv.put(key, value)).isEqualTo(ServedBy.SHARD);
             long millis = (System.nanoTime() - begun) / 1_000_000;
-            (millis >= CACHE_TIMEOUT.toMillis() ? first : later).add(millis);
+            (isInAnUnansweredMessage(value) ? sent : direct).add(millis);
         }
         // Three failures for each shard, and single probes from then on.
-        assertThat(first).hasSizeBetween(6, 30);
-        assertThat(median(first)).isLessThanOrEqualTo(CACHE_TIMEOUT.toMillis() + 50 + allowance);
-        assertThat(median(later)).isLessThanOrEqualTo(20 + allowance);
+        assertThat(sent).hasSizeBetween(6, 30);
         owner.resume();
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(kv.put(keys.get(0), "w"))
@@ -139,6 +159,20 @@ class StalledOwnerTest {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> assertThat(console()).as("members hear of it").containsPattern("\"fallbacks\":[1-9]"));
+        return new PutMillis(sent, direct);
+    }
+
+    private boolean isInAnUnansweredMessage(String value) {
+        Object service = ((HazelcastClientProxy) client.hazelcast()).client.getInvocationService();
+        Map<?, ?> calls = FieldSupport.extraction().fieldValue("invocations", Map.class, service);
+        for (Object call : calls.values()) {
+            for (var frames = ((ClientInvocation) call).getClientMessage().frameIterator(); frames.hasNext(); ) {
+                if (new String(frames.next().content, StandardCharsets.ISO_8859_1).contains(value)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Measures the median on this machine, under its present load. */
@@ -179,13 +213,31 @@ class StalledOwnerTest {
 
     @Test
     void no_put_fails_while_an_owner_stalls_and_no_key_goes_back_when_it_wakes() {
+        writeThroughAStall();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void the_writers_keep_half_of_their_rate_during_a_stall() {
+        // The writers skip a key while a put of it is under way.
+        assertThat(writeThroughAStall()).isGreaterThan(STALL.toSeconds() * PUTS_A_SECOND / 2);
+    }
+
+    /** Returns the number of puts. */
+    private long writeThroughAStall() {
         List<String> keys =
                 IntStream.range(0, KEYS).mapToObj(number -> grid.freshKey()).toList();
         try (Writers writers = Writers.start(kv, keys, PUTS_A_SECOND)) {
             await().atMost(Duration.ofMinutes(1)).until(() -> writers.written() > KEYS);
             grid.member(2).pause();
             long until = System.nanoTime() + STALL.toNanos();
-            await().atMost(STALL.plusSeconds(5)).until(() -> System.nanoTime() > until);
+            Map<String, String> before = Map.copyOf(writers.last());
+            await("a put of every key during the stall")
+                    .atMost(PATIENCE)
+                    .until(() -> Collections.disjoint(
+                            before.entrySet(), writers.last().entrySet()));
+            await().atMost(PATIENCE).until(() -> System.nanoTime() > until);
             grid.restore(); // wakes it, and starts it again where it has been fenced
             writers.stop();
             System.out.println(
@@ -194,9 +246,8 @@ class StalledOwnerTest {
                             + writers.failures().size());
             assertThat(writers.failures()).isEmpty();
             assertThat(writers.readsThatWentBack()).isEmpty();
-            // What the generator could not start in time, as a put on the same key was under way.
-            assertThat(writers.written()).isGreaterThan(STALL.toSeconds() * PUTS_A_SECOND / 2);
             assertNothingWentBack(writers.last());
+            return writers.written();
         }
     }
 

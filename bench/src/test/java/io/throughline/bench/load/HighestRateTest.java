@@ -53,6 +53,7 @@ final class HighestRateTest {
 
     @Test
     @Tag("soak")
+    @Tag("latency")
     void the_rate_that_is_reported_was_held_for_as_long_as_a_load_was_asked_for() throws InterruptedException {
         List<StepResult> steps = search(250, () -> false);
         StepResult last = steps.get(steps.size() - 1);

@@ -30,6 +30,19 @@ class LostNodeIT {
 
     @Test
     void a_primary_that_is_cut_off_is_replaced_and_puts_of_its_shard_wait_for_that_without_an_error() {
+        cutOffAPrimary();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void only_the_shard_whose_primary_is_cut_off_pauses() {
+        Traffic traffic = cutOffAPrimary();
+        assertThat(traffic.longest(traffic.keysOf(shard))).isBetween(NO_PAUSE, WRITE_TIMEOUT);
+        assertThat(traffic.longest(traffic.keysOf(other))).isLessThan(NO_PAUSE);
+    }
+
+    private Traffic cutOffAPrimary() {
         Node former = shard.primary();
         Traffic traffic = Traffic.on(grid);
         try (traffic) {
@@ -48,12 +61,23 @@ class LostNodeIT {
 
         traffic.assertNoneFailed();
         traffic.assertNothingMissing(grid.shards());
-        assertThat(traffic.longest(traffic.keysOf(shard))).isBetween(NO_PAUSE, WRITE_TIMEOUT);
-        assertThat(traffic.longest(traffic.keysOf(other))).isLessThan(NO_PAUSE);
+        assertThat(traffic.longest(traffic.keysOf(shard))).isGreaterThanOrEqualTo(NO_PAUSE);
+        return traffic;
     }
 
     @Test
     void a_standby_that_is_cut_off_is_not_noticed() {
+        cutOffAStandby();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void no_put_pauses_when_a_standby_is_cut_off() {
+        assertThat(cutOffAStandby().longest()).isLessThan(NO_PAUSE);
+    }
+
+    private Traffic cutOffAStandby() {
         Node standby = shard.standbys().get(0);
         Traffic traffic = Traffic.on(grid);
         try (traffic) {
@@ -67,7 +91,7 @@ class LostNodeIT {
         }
 
         traffic.assertNoneFailed();
-        assertThat(traffic.longest()).isLessThan(NO_PAUSE);
         traffic.assertNothingMissing(grid.shards());
+        return traffic;
     }
 }

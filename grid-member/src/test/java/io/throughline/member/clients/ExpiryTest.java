@@ -36,12 +36,10 @@ class ExpiryTest {
         rows.overwrite("kv", key, "changed by SQL");
 
         assertThat(trafficOfAGet("put")).as("memory serves it").isEqualTo(new Traffic(0, 0));
-        Memory.awaitGone(kv, key);
         // Hazelcast keeps time in whole seconds, from some moment within the set.
+        Memory.awaitGone(kv, key, written + Memory.TTL.plusSeconds(3).toNanos());
         assertThat(System.nanoTime() - sent)
-                .isBetween(
-                        Memory.TTL.minusSeconds(1).toNanos(),
-                        Memory.TTL.plusSeconds(3).toNanos() + written - sent);
+                .isGreaterThanOrEqualTo(Memory.TTL.minusSeconds(1).toNanos());
 
         assertThat(trafficOfAGet("changed by SQL")).as("the shard serves it").isEqualTo(new Traffic(0, 1));
         assertThat(trafficOfAGet("changed by SQL")).as("memory again").isEqualTo(new Traffic(0, 0));

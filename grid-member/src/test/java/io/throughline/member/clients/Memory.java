@@ -1,5 +1,7 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
@@ -18,6 +20,16 @@ final class Memory {
     }
 
     static void awaitGone(IMap<String, ?> map, String key) {
-        await().atMost(TTL.multipliedBy(3)).pollInterval(Duration.ofMillis(50)).until(() -> !holds(map, key));
+        awaitGone(map, key, System.nanoTime() + TTL.multipliedBy(3).toNanos());
+    }
+
+    /** Fails if a query that began after the entry's end still finds it. A slow machine only makes the queries later. */
+    static void awaitGone(IMap<String, ?> map, String key, long endNanos) {
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).until(() -> {
+            boolean ended = System.nanoTime() - endNanos > 0;
+            boolean held = holds(map, key);
+            assertThat(ended && held).as("%s is in memory after its end", key).isFalse();
+            return !held;
+        });
     }
 }

@@ -37,19 +37,31 @@ class OneShardDownTest {
 
     @Test
     void a_stopped_shard_delays_its_own_partitions_only() throws Exception {
+        medianBesideAStoppedShard(grid.freshKeysOn("shard-1", 30));
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void the_other_shard_stays_about_as_fast_as_before() throws Exception {
         IMap<String, String> kv = grid.client().getMap("kv");
         List<String> healthy = grid.freshKeysOn("shard-1", 200);
-        List<String> sick = grid.freshKeysOn("shard-2", STUCK);
         median(kv, healthy);
         long before = median(kv, healthy);
+        assertThat(medianBesideAStoppedShard(healthy))
+                .as("microseconds; they were %d before", before)
+                .isLessThan(20 * before + 50_000);
+    }
 
+    private long medianBesideAStoppedShard(List<String> healthy) throws Exception {
+        IMap<String, String> kv = grid.client().getMap("kv");
+        List<String> sick = grid.freshKeysOn("shard-2", STUCK);
+        healthy.forEach(key -> kv.set(key, "before"));
         grid.shards().shard("shard-2").nodes().forEach(grid.shards()::pause);
         List<CompletableFuture<Void>> waiting = new ArrayList<>();
         sick.forEach(key -> waiting.add(kv.setAsync(key, "waited").toCompletableFuture()));
         long during = median(kv, healthy);
         assertThat(waiting).as("the stopped shard's own puts wait").noneMatch(CompletableFuture::isDone);
-        System.out.println("median put+get in µs, before " + before + ", with the other shard stopped " + during);
-        assertThat(during).as("microseconds; they were %d before", before).isLessThan(20 * before + 50_000);
 
         for (Node node : grid.shards().shard("shard-2").nodes()) {
             grid.shards().resume(node);
@@ -61,6 +73,7 @@ class OneShardDownTest {
             assertThat(grid.sqlOf(key).one("SELECT value FROM kv.entries WHERE key = ?", key))
                     .isEqualTo("waited");
         }
+        return during;
     }
 
     /** In microseconds, of a put and its get. */

@@ -1,7 +1,9 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
@@ -145,9 +147,15 @@ class SplitNetworkTest {
     private void awaitRefused(int member) {
         IMap<String, String> kv = clients.mapOf(member);
         String key = clients.keyOwnedBy(grid.member(member).address());
-        await().atMost(REFUSED_WITHIN)
-                .untilAsserted(
-                        () -> assertThatThrownBy(() -> kv.get(key)).isInstanceOf(SplitBrainProtectionException.class));
+        long due = System.nanoTime() + REFUSED_WITHIN.toNanos();
+        await().atMost(PATIENCE).until(() -> {
+            boolean overdue = System.nanoTime() - due > 0;
+            Throwable failure = catchThrowable(() -> kv.get(key));
+            assertThat(overdue && failure == null)
+                    .as("a get that began after the tolerance was served")
+                    .isFalse();
+            return failure instanceof SplitBrainProtectionException;
+        });
         assertThatThrownBy(() -> kv.set(key, "of the smaller side")).isInstanceOf(SplitBrainProtectionException.class);
         refusedSince.put(member, System.nanoTime());
     }

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
@@ -96,9 +96,9 @@ class BatchWriterTest {
     void a_write_that_ends_on_its_lanes_thread_is_not_kept_by_others_of_its_batch() {
         PendingWrite held = write("held", ON_ITS_WAY, Duration.ofMillis(400));
         held.givesUpOnItsLane();
-        PendingWrite other = write("other", MINE, LONG);
-        List<PendingWrite> later =
-                assertTimeoutPreemptively(Duration.ofSeconds(5), () -> writer.apply(List.of(held, other)));
+        PendingWrite other = write("other", MINE, PATIENCE);
+        List<PendingWrite> later = writer.apply(List.of(held, other));
+        assertThat(other.wanted()).isTrue();
         assertThat(later).containsExactly(other);
         assertThat(held.wanted()).isFalse();
     }

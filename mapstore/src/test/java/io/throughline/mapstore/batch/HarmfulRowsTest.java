@@ -265,6 +265,7 @@ class HarmfulRowsTest {
     }
 
     @Tag("soak")
+    @Tag("latency")
     @ParameterizedTest
     @CsvSource({"deed, XX000, 1", "deed, sleep, 1", "team, 1, 200"})
     void no_other_put_waits_for_more_than_a_second(String column, String deed, int count) throws SQLException {

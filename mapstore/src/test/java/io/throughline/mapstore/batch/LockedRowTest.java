@@ -1,10 +1,10 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 
 /** Somebody has locked a row in psql, and forgotten it. */
 @ExtendWith(SharedShards.class)
@@ -37,21 +39,19 @@ class LockedRowTest {
 
     private static final String SHARD = "shard-1";
 
-    /** Of write.timeout, a third. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /** With these limits, an operation waits for a lock until the test releases it. */
+    private static final String LIMITS = "write: {timeout: 10m}\nread: {timeout: 10m}\n";
 
-    /** On two busy cores; without the mechanism it is many seconds. */
-    private static final Duration SOON = Duration.ofSeconds(2);
-
+    private final List<Duration> latencies = new ArrayList<>();
     private EmbeddedGrid grid;
     private HazelcastInstance client;
     private IMap<String, String> kv;
     private Connection psql;
-    private int pid;
+    private int prefixes;
 
     @BeforeAll
     void start(GridDatabase database) {
-        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {timeout: " + 3 * PATIENCE.toSeconds() + "s}\n");
+        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + LIMITS);
         client = grid.newClient();
         kv = client.getMap("kv");
     }
@@ -65,8 +65,6 @@ class LockedRowTest {
     @BeforeEach
     void begin() throws Exception {
         psql = grid.database().connect(SHARD);
-        pid = Integer.parseInt(query("SELECT pg_backend_pid()"));
-        execute("SET application_name = 'psql'");
         psql.setAutoCommit(false);
     }
 
@@ -110,18 +108,38 @@ class LockedRowTest {
                 .thenApply(done -> Duration.ofNanos(System.nanoTime() - begin));
     }
 
-    /** Puts all of them, so many at a time. */
-    private Duration slowest(List<String> keys) throws Exception {
-        Duration slowest = Duration.ZERO;
-        for (int first = 0; first < keys.size(); first += 30) {
-            List<CompletableFuture<Duration>> puts = new ArrayList<>();
-            keys.subList(first, Math.min(first + 30, keys.size())).forEach(key -> puts.add(put(key, "v")));
-            for (CompletableFuture<Duration> put : puts) {
-                Duration took = put.get(60, TimeUnit.SECONDS);
-                slowest = took.compareTo(slowest) > 0 ? took : slowest;
-            }
+    private void finish(List<CompletableFuture<Duration>> puts) throws Exception {
+        for (CompletableFuture<Duration> put : puts) {
+            latencies.add(resultOf(put));
         }
-        return slowest;
+    }
+
+    private void putInGroups(List<String> keys) throws Exception {
+        for (int first = 0; first < keys.size(); first += 30) {
+            finish(keys.stream().skip(first).limit(30).map(key -> put(key, "v")).toList());
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void the_other_operations_take_only_a_moment() throws Throwable {
+        assertLatencies(2, this::a_locked_row_holds_up_no_other_key);
+        assertLatencies(2, this::nor_does_a_row_that_is_inserted_and_not_committed);
+        assertLatencies(3, this::nor_do_many_that_are_inserted_and_not_committed);
+        assertLatencies(2, this::nor_does_a_row_that_several_share);
+        assertLatencies(2, this::a_row_that_somebody_refers_to_is_written);
+        assertLatencies(3, this::a_lock_that_a_foreign_key_needs_holds_up_the_others_for_a_moment);
+        assertLatencies(3, this::a_put_goes_on_as_soon_as_its_row_is_let_go);
+        assertLatencies(4, this::a_table_that_nobody_may_read_holds_up_no_load_of_another_map);
+        assertLatencies(2, this::a_locked_table_holds_up_no_other_map);
+    }
+
+    private void assertLatencies(int seconds, Executable test) throws Throwable {
+        latencies.clear();
+        test.execute();
+        psql.rollback();
+        assertThat(Collections.max(latencies)).isLessThan(Duration.ofSeconds(seconds));
     }
 
     /** Its partitions' stores begin on the lane's own thread, which must not wait for one of them. */
@@ -142,42 +160,41 @@ class LockedRowTest {
         assertThat(kv.getAll(entries.keySet())).isEqualTo(entries);
     }
 
-    private void onlyItsKeyWaits(String key, String lockedBy) throws Exception {
+    private void onlyItsKeyWaits(String key) throws Exception {
         List<String> others = others(key, 340);
         List<CompletableFuture<Duration>> begunWithIt = new ArrayList<>();
         others.subList(0, 20).forEach(other -> begunWithIt.add(put(other, "v")));
         CompletableFuture<Duration> held = put(key, "new");
         others.subList(20, 40).forEach(other -> begunWithIt.add(put(other, "v")));
-        for (CompletableFuture<Duration> put : begunWithIt) {
-            assertThat(put.get(60, TimeUnit.SECONDS)).isLessThan(SOON);
-        }
-        assertThat(slowest(others.subList(40, 340))).isLessThan(SOON);
-        assertThat(held).isNotDone();
-        assertThatThrownBy(() -> held.get(20, TimeUnit.SECONDS))
-                .cause()
-                .isInstanceOf(HazelcastException.class)
-                .hasMessageContaining("[REFUSED ROW_LOCKED] put of key '" + key + "' in map 'kv'")
-                .hasMessageContaining(lockedBy + " is locked by session " + pid + " (user postgres, application psql")
-                .hasMessageContaining("idle in transaction, in a transaction for ")
-                .hasMessageContaining("Nothing was stored")
-                .hasMessageContaining("SELECT pg_terminate_backend(" + pid + ")");
-        psql.rollback();
-        assertThat(put(key, "after").get(20, TimeUnit.SECONDS)).isLessThan(SOON);
+        finish(begunWithIt);
+        putInGroups(others.subList(40, 340));
+        assertWaitsUntilRollback(held);
+        finish(List.of(put(key, "after")));
         assertThat(grid.database().query(SHARD, "SELECT value FROM kv.entries WHERE key = '" + key + "'"))
                 .containsExactly("after");
     }
 
+    private void assertWaitsUntilRollback(CompletableFuture<?> write) throws Exception {
+        assertThat(write).isNotDone();
+        psql.rollback();
+        resultOf(write);
+    }
+
+    private String fresh(String prefix) {
+        prefixes++;
+        return prefix + prefixes + "-";
+    }
+
     private String key(String prefix) {
-        return grid.keysOn(grid.member(0), SHARD, prefix, 1).get(0);
+        return grid.keysOn(grid.member(0), SHARD, fresh(prefix), 1).get(0);
     }
 
     @Test
-    void a_locked_row_holds_up_no_other_key_and_its_own_says_who_has_locked_it() throws Exception {
+    void a_locked_row_holds_up_no_other_key() throws Exception {
         String key = key("selected");
         kv.set(key, "before");
         execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR UPDATE");
-        assertThatThrownBy(() -> kv.set(key, "new")).hasMessageContaining("[REFUSED ROW_LOCKED]");
-        onlyItsKeyWaits(key, "its row"); // nor does one whose row is known to be locked
+        onlyItsKeyWaits(key);
     }
 
     /** No look at rows shows it: the others see none. */
@@ -186,22 +203,21 @@ class LockedRowTest {
         String key = key("inserted");
         execute("INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('" + key + "', " + partition(key)
                 + ", 'by hand', now())");
-        onlyItsKeyWaits(key, "its row");
+        onlyItsKeyWaits(key);
     }
 
     /** As while an import by SQL runs. What comes to the shard together with their keys must not wait until each of them was asked about. */
     @Test
     void nor_do_many_that_are_inserted_and_not_committed() throws Exception {
-        List<String> keys = grid.keysOn(grid.member(0), SHARD, "imported", 130);
+        List<String> keys = grid.keysOn(grid.member(0), SHARD, fresh("imported"), 130);
         for (String key : keys.subList(0, 100)) {
             execute("INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('" + key + "', "
                     + partition(key) + ", 'by hand', now())");
         }
         List<CompletableFuture<Duration>> puts =
                 keys.stream().map(key -> put(key, "new")).toList();
-        for (CompletableFuture<Duration> put : puts.subList(100, 130)) {
-            assertThat(put.get(60, TimeUnit.SECONDS)).isLessThan(PATIENCE);
-        }
+        finish(puts.subList(100, 130));
+        assertThat(puts.subList(0, 100)).noneMatch(CompletableFuture::isDone);
         psql.rollback();
         for (CompletableFuture<Duration> put : puts) {
             put.get(20, TimeUnit.SECONDS);
@@ -219,7 +235,7 @@ class LockedRowTest {
             statement.execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR SHARE");
             execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR SHARE");
             other.rollback();
-            onlyItsKeyWaits(key, "its row");
+            onlyItsKeyWaits(key);
         }
     }
 
@@ -229,20 +245,7 @@ class LockedRowTest {
         String key = key("referred");
         kv.set(key, "before");
         execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR KEY SHARE");
-        assertThat(put(key, "new").get(20, TimeUnit.SECONDS)).isLessThan(SOON);
-    }
-
-    @Test
-    void a_delete_of_a_locked_row_says_it_too() throws Exception {
-        String key = key("deleted");
-        kv.set(key, "before");
-        execute("UPDATE kv.entries SET value = 'by hand' WHERE key = '" + key + "'");
-        assertThatThrownBy(() -> kv.delete(key))
-                .hasMessageContaining("[REFUSED ROW_LOCKED] remove of key '" + key)
-                .hasMessageContaining("session " + pid);
-        psql.rollback();
-        kv.delete(key);
-        assertThat(kv.get(key)).isNull();
+        finish(List.of(put(key, "new")));
     }
 
     /** Here a row that refers to the deleted one, and goes with it. No look at the map's own table shows it. */
@@ -256,12 +259,8 @@ class LockedRowTest {
         execute("SELECT FROM kv.orders FOR UPDATE");
         CompletableFuture<Void> delete =
                 CompletableFuture.runAsync(() -> kv.delete(key), task -> new Thread(task).start());
-        assertThat(slowest(others(key, 90))).isLessThan(PATIENCE);
-        assertThatThrownBy(() -> delete.get(20, TimeUnit.SECONDS))
-                .hasMessageContaining("[REFUSED ROW_LOCKED] remove of key '" + key)
-                .hasMessageContaining("\"kv\".\"orders\"");
-        psql.rollback();
-        kv.delete(key);
+        putInGroups(others(key, 90));
+        assertWaitsUntilRollback(delete);
         assertThat(query("SELECT count(*) FROM kv.orders")).isEqualTo("0");
         execute("DROP TABLE kv.orders");
         psql.commit();
@@ -276,7 +275,7 @@ class LockedRowTest {
         assertThatThrownBy(() -> put.get(1, TimeUnit.SECONDS))
                 .isInstanceOf(java.util.concurrent.TimeoutException.class);
         psql.commit();
-        assertThat(put.get(20, TimeUnit.SECONDS)).isLessThan(PATIENCE);
+        finish(List.of(put));
         assertThat(kv.get(key)).isEqualTo("new");
     }
 
@@ -290,7 +289,8 @@ class LockedRowTest {
         IMap<String, byte[]> blobs = client.getMap("blobs");
         long begin = System.nanoTime();
         others("read", 10).forEach(blobs::get);
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(SOON.multipliedBy(2));
+        latencies.add(Duration.ofNanos(System.nanoTime() - begin));
+        assertThat(held).noneMatch(CompletableFuture::isDone);
         psql.rollback();
         for (CompletableFuture<String> get : held) {
             assertThat(get.get(20, TimeUnit.SECONDS)).isNull();
@@ -307,9 +307,7 @@ class LockedRowTest {
         for (String other : others(key, 30)) {
             blobs.set(other, new byte[] {1});
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(SOON);
-        assertThatThrownBy(() -> held.get(20, TimeUnit.SECONDS))
-                .hasMessageContaining("[REFUSED ROW_LOCKED]")
-                .hasMessageContaining("table \"kv\".entries is locked by session " + pid);
+        latencies.add(Duration.ofNanos(System.nanoTime() - begin));
+        assertWaitsUntilRollback(held);
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.store;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -59,7 +60,7 @@ class AttemptsTest {
     @BeforeAll
     void start(GridDatabase gridDatabase) {
         database = gridDatabase;
-        grid = EmbeddedGrid.start(database, 2);
+        grid = EmbeddedGrid.start(database, 2, yaml -> yaml + "write: {timeout: 10m}\n");
         client = grid.newClient();
         kv = client.getMap("kv");
     }
@@ -119,11 +120,9 @@ class AttemptsTest {
             psql.setAutoCommit(false);
             statement.execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR UPDATE");
             CompletableFuture<Void> put = kv.setAsync(key, envelope("late")).toCompletableFuture();
-            // As a plain put it would wait for its row for five seconds.
-            assertThat(put)
-                    .failsWithin(Duration.ofSeconds(3))
-                    .withThrowableThat()
-                    .withMessageContaining("ROW_LOCKED");
+            // As a plain put it would wait for its row for a third of write.timeout, which is longer than this test
+            // waits.
+            assertThat(put).failsWithin(PATIENCE).withThrowableThat().withMessageContaining("ROW_LOCKED");
         } finally {
             kv.removeInterceptor(interceptor);
         }

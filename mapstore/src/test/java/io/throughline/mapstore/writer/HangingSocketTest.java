@@ -18,26 +18,40 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class HangingSocketTest {
 
+    @Test
+    void a_put_that_hangs_in_its_lanes_socket_is_answered_in_its_own_time(GridDatabase database) throws Exception {
+        hangAPut(database);
+    }
+
     /**
      * The lane has begun it on its own thread, and tries a second time after 4 s, in a socket that would be given up after 8 s.
      * With {@code BatchWriter.cutOff} taken out it has its answer then.
      */
     @Test
-    void a_put_that_hangs_in_its_lanes_socket_is_answered_in_its_own_time(GridDatabase database) throws Exception {
+    @Tag("soak")
+    @Tag("latency")
+    void the_put_does_not_wait_for_the_second_socket_timeout(GridDatabase database) throws Exception {
+        assertThat(hangAPut(database)).isLessThan(Duration.ofSeconds(7));
+    }
+
+    /** Returns how long the put took to fail. */
+    private static Duration hangAPut(GridDatabase database) throws Exception {
         try (EmbeddedGrid grid = EmbeddedGrid.start(
                 database, 1, yaml -> yaml + "connections: {socket-timeout: 4s}\n" + "write: {timeout: 5s}\n")) {
             String key = grid.keyOn(grid.member(0), "shard-1");
             grid.kv().set(key, "before");
+            Duration took;
             try (HeldRow held = HeldRow.of(database, "shard-1", key)) {
                 long begin = System.nanoTime();
                 CompletableFuture<Void> put = grid.kv().setAsync(key, "hangs").toCompletableFuture();
                 assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS)).hasMessageContaining("[UNKNOWN WRITE_TIMEOUT]");
-                assertThat(Duration.ofNanos(System.nanoTime() - begin))
-                        .isBetween(Duration.ofMillis(4_900), Duration.ofSeconds(7));
+                took = Duration.ofNanos(System.nanoTime() - begin);
+                assertThat(took).isGreaterThan(Duration.ofMillis(4_900));
                 held.letGo();
             }
             grid.kv().set(key, "after");
             assertThat(grid.kv().get(key)).isEqualTo("after");
+            return took;
         }
     }
 }

@@ -129,6 +129,18 @@ class LostAnswerTest {
     /** They wait without a thread until their lane begins them, and it has the first one's 4 s to fight with its connection. */
     @Test
     void puts_that_come_while_their_lane_hangs_are_answered_in_their_own_time() {
+        putWhileTheLaneHangs();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void the_wait_for_a_hanging_lane_counts_towards_the_write_timeout() {
+        assertThat(putWhileTheLaneHangs()).isLessThan(Duration.ofMillis(6_500));
+    }
+
+    /** Returns how long the later puts took to fail. */
+    private Duration putWhileTheLaneHangs() {
         Held held = shard.proxy.holdToServer();
         shard.proxy.refuseNew(true);
         CompletableFuture<Void> first =
@@ -144,7 +156,8 @@ class LostAnswerTest {
         assertThat(others)
                 .allSatisfy(put -> assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS))
                         .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE]"));
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofMillis(6_500));
+        Duration took = Duration.ofNanos(System.nanoTime() - begin);
         assertThatThrownBy(() -> first.get(20, TimeUnit.SECONDS)).hasMessageContaining("[UNKNOWN");
+        return took;
     }
 }

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Cluster;
@@ -56,14 +56,13 @@ class ShardWriterTest {
         keeper.start();
         assertThat(hangs.await(10, TimeUnit.SECONDS)).isTrue();
         try {
-            assertTimeoutPreemptively(
-                    Duration.ofSeconds(8), // The other thread hangs for ten.
-                    () -> assertThatThrownBy(() -> writer.authorize(hanging))
-                            .isInstanceOf(NotAllowedException.class)
-                            .hasMessageContaining("takes its time"));
+            assertThatThrownBy(() -> writer.authorize(hanging))
+                    .isInstanceOf(NotAllowedException.class)
+                    .hasMessageContaining("takes its time");
+            assertThat(keeper.isAlive()).as("the other thread still hangs").isTrue();
         } finally {
             mayGoOn.countDown();
-            keeper.join(10_000);
+            keeper.join(PATIENCE.toMillis());
         }
     }
 
@@ -255,7 +254,7 @@ class ShardWriterTest {
 
     private Object hang() throws SQLException, InterruptedException {
         hangs.countDown();
-        assertThat(mayGoOn.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(mayGoOn.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         throw new SQLException("as if the connection was lost");
     }
 

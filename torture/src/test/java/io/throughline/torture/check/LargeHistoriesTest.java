@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,18 +24,15 @@ final class LargeHistoriesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void a_good_history_is_decided_in_seconds(long seed) {
-        inTime(() -> assertThat(
-                        checked(SimulatedHistory.of(seed, COUNT, 0.02, 0)).verdict())
-                .isEqualTo(Verdict.GOOD));
+    void a_good_history_is_decided_within_the_bound_of_the_search(long seed) {
+        assertThat(checked(SimulatedHistory.of(seed, COUNT, 0.02, 0)).verdict()).isEqualTo(Verdict.GOOD);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void reads_one_ttl_behind_are_decided_in_seconds(long seed) {
-        inTime(() -> assertThat(
-                        relaxed(SimulatedHistory.of(seed, COUNT, 0.02, TTL)).verdict())
-                .isEqualTo(Verdict.GOOD));
+    void reads_one_ttl_behind_are_decided_within_the_bound_of_the_search(long seed) {
+        assertThat(relaxed(SimulatedHistory.of(seed, COUNT, 0.02, TTL)).verdict())
+                .isEqualTo(Verdict.GOOD);
     }
 
     @ParameterizedTest
@@ -52,11 +50,9 @@ final class LargeHistoriesTest {
                 earlier.completed(),
                 AnswerKind.OK);
         history.add(torn);
-        inTime(() -> {
-            CheckResult result = checked(history);
-            assertThat(result.findings()).hasSize(1);
-            assertThat(result.findings().get(0).history()).hasSizeLessThan(8);
-        });
+        CheckResult result = checked(history);
+        assertThat(result.findings()).hasSize(1);
+        assertThat(result.findings().get(0).history()).hasSizeLessThan(8);
     }
 
     @Test
@@ -77,7 +73,14 @@ final class LargeHistoriesTest {
                 .check(history, Map.of());
     }
 
-    private static void inTime(Runnable check) {
-        Assertions.assertTimeout(Duration.ofSeconds(20), check::run);
+    @Tag("soak")
+    @Tag("latency")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void each_history_is_decided_in_seconds(long seed) {
+        Duration bound = Duration.ofSeconds(20);
+        Assertions.assertTimeout(bound, () -> a_good_history_is_decided_within_the_bound_of_the_search(seed));
+        Assertions.assertTimeout(bound, () -> reads_one_ttl_behind_are_decided_within_the_bound_of_the_search(seed));
+        Assertions.assertTimeout(bound, () -> a_violation_is_found_and_shown_in_a_few_operations(seed));
     }
 }

@@ -208,16 +208,18 @@ final class CallsTest {
     @Test
     void one_answer_that_is_waited_for_hardly_lowers_what_is_done_per_second() throws InterruptedException {
         AtomicInteger begun = new AtomicInteger();
-        AsyncClient client = call -> CompletableFuture.supplyAsync(
-                () -> "done",
-                CompletableFuture.delayedExecutor(begun.incrementAndGet() == 1 ? 1_600 : 1, TimeUnit.MILLISECONDS));
+        AsyncClient client = call -> begun.incrementAndGet() < 16
+                ? CompletableFuture.completedFuture("done")
+                : CompletableFuture.supplyAsync(
+                        () -> "done", CompletableFuture.delayedExecutor(320, TimeUnit.MILLISECONDS));
 
-        double seconds = new CallerChains(
-                        client, calls(Workload.PUT), 16, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(400))
-                .run();
+        // The step is already over, so each caller makes one call, and fifteen have ended before the last one begins.
+        long begin = System.nanoTime();
+        double seconds = new CallerChains(client, calls(Workload.PUT), 16, begin).run();
+        double untilTheLastAnswer = (System.nanoTime() - begin) / 1e9;
 
-        // The time until the last answer is at least 1.6 s.
-        assertThat(seconds).isBetween(0.4, 1.5);
+        // Only a sixteenth of the 320 ms counts.
+        assertThat(seconds).isBetween(0.02, untilTheLastAnswer - 0.3);
     }
 
     /** Notes how many it is given at once. */

@@ -9,6 +9,7 @@ import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.ledger.Verdict;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LoadTest {
@@ -43,19 +44,42 @@ final class LoadTest {
 
     @Test
     void puts_and_gets_come_at_the_rate_that_was_asked_for_and_every_read_is_right() throws InterruptedException {
+        runForTwoSeconds();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void a_step_ends_on_time() throws InterruptedException {
+        // Half the rate would take four seconds.
+        assertThat(runForTwoSeconds().seconds()).isLessThan(3.5);
+    }
+
+    private LoadStep runForTwoSeconds() throws InterruptedException {
         Load load = load(HotKeys.NONE);
         LoadStep step = run(load, shape(2_000, Duration.ofSeconds(2), 500));
         assertThat(step.puts().tally().succeeded()).isEqualTo(4_000);
         assertThat(step.gets().tally().succeeded()).isEqualTo(4_000);
-        // A pause of the machine can delay the end. Half the rate would take four seconds.
-        assertThat(step.seconds()).isBetween(1.8, 3.5);
+        assertThat(step.seconds()).isGreaterThanOrEqualTo(1.8);
         assertThat(load.checks().wrong()).isZero();
         assertThat(load.checks().checked()).isGreaterThan(3_500);
+        return step;
     }
 
     @Test
     void a_grid_that_stands_still_delays_what_falls_due_meanwhile_and_the_delay_is_counted()
             throws InterruptedException {
+        standStillForASecond();
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void the_counted_delay_is_not_much_longer_than_the_standstill() throws InterruptedException {
+        assertThat(standStillForASecond().max()).isLessThan(1_900);
+    }
+
+    private LatencySummary standStillForASecond() throws InterruptedException {
         Load load = load(HotKeys.NONE);
         LoadStep step = load.step(shape(1_000, Duration.ofSeconds(2), 20));
         map.standStill(Duration.ofSeconds(1));
@@ -66,8 +90,8 @@ final class LoadTest {
         // Half of all fell due in that second and waited half of it on average: one that waits for its answer before it
         // sends the next would have 20 slow puts, of two thousand.
         assertThat(latency.p99()).isGreaterThan(900);
-        assertThat(latency.max()).isLessThan(1_900);
         assertThat(step.puts().neverStarted()).isZero();
+        return latency;
     }
 
     @Test
@@ -148,7 +172,7 @@ final class LoadTest {
         assertThat(step.ended()).isFalse();
         step.stop();
         step.await();
-        assertThat(step.seconds()).isLessThan(30);
+        assertThat(step.puts().started()).as("of an hour's puts").isLessThan(36_000);
     }
 
     @Test
