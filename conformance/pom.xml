@@ -38,6 +38,14 @@
   </build>
 
   <profiles>
+    <!-- local-postgres's test fixtures, which are not built where tests are left out (./grid). -->
+    <profile>
+      <id>fixture</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.throughline</groupId><artifactId>local-postgres</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <!-- The suites keep the cores busy, which would stretch the stalls of other modules' tests (.ci/test-modules.py). -->
     <profile>
       <id>faults</id>

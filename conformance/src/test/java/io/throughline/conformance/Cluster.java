@@ -1,6 +1,6 @@
 package io.throughline.conformance;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;

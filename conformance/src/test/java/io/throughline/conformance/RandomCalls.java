@@ -1,10 +1,10 @@
 package io.throughline.conformance;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.joining;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.aggregation.Aggregators;
 import com.hazelcast.core.EntryView;

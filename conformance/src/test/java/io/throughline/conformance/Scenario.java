@@ -1,7 +1,8 @@
 package io.throughline.conformance;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.joining;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.hazelcast.config.IndexType;
@@ -38,7 +39,6 @@ final class Scenario {
     private static final int CALLS = 80;
     private static final int MOST_BURSTS = 100;
     private static final String CACHE = "standing";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private record Side(HazelcastInstance hazelcast, IMap<Object, Object> map, EventLog events) {}
 
@@ -235,7 +235,7 @@ final class Scenario {
     }
 
     private static ConditionFactory patiently() {
-        return await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE);
+        return await().pollInSameThread().pollInterval(Duration.ofMillis(1));
     }
 
     private void compareEvents() {

@@ -1,8 +1,8 @@
 package io.throughline.admin;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 class EnablingTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String UPGRADE = "upgrade this program to Throughline 0.3.0";
     private static final String MEMBER_SESSIONS =
             "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'throughline member'";
@@ -67,7 +67,7 @@ class EnablingTest {
         assertThat(CurrentShards.routes(config)).isEmpty();
 
         database.execute("shard-2", "UPDATE throughline.writer_seen SET seen_at = now() - interval '1 hour'");
-        await().atMost(PATIENCE).until(() -> enable(database).obstacles(), List::isEmpty);
+        await().until(() -> enable(database).obstacles(), List::isEmpty);
         enable(database).apply();
 
         assertThat(database.query("shard-2", "SELECT fenced FROM throughline.writer"))
@@ -177,7 +177,7 @@ class EnablingTest {
                     CompletableFuture.supplyAsync(enable(database)::apply, task -> new Thread(task).start());
             for (int key = 0, after = 0; after < 10; key++, after += enabled.isDone() ? 1 : 0) {
                 grid.kv().set("member-" + key, "value");
-                direct.map("kv", String.class).put("direct-" + key, "value").run(null, new Sending(PATIENCE));
+                direct.map("kv", String.class).put("direct-" + key, "value").run(null, new Sending(TIMEOUT));
                 assertThat(grid.kv().get("direct-" + key)).isEqualTo("value");
             }
             enabled.join();

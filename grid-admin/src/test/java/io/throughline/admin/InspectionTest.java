@@ -1,8 +1,8 @@
 package io.throughline.admin;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.binaries.Platform;
@@ -21,7 +21,6 @@ import java.net.Socket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -67,7 +66,7 @@ class InspectionTest {
                 .distinct()
                 .toList();
         assertThat(statements).isNotEmpty().allSatisfy(statement -> database.execute("shard-1", statement));
-        await().atMost(Duration.ofMinutes(1)).until(() -> wrong(config), List::isEmpty);
+        await().until(() -> wrong(config), List::isEmpty);
     }
 
     private static void assertOnly(Level level, String check, String text, List<Finding> wrong) {

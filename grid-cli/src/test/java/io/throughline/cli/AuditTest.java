@@ -1,7 +1,7 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
@@ -253,7 +253,7 @@ class AuditTest {
     @Test
     void a_difference_that_ends_with_the_time_to_live_is_only_counted() {
         String partition = where("audit-brief").path("partition").asText();
-        await().atMost(Duration.ofMinutes(3)).pollInSameThread().untilAsserted(() -> {
+        await().pollInSameThread().untilAsserted(() -> {
             map.putTransient("audit-brief", "lives five seconds", 5, TimeUnit.SECONDS);
             JsonNode report = grid.grid("audit", "--map", "kv", "--partitions", partition, "--json")
                     .expect(ExitCode.DONE)
@@ -295,8 +295,7 @@ class AuditTest {
     void a_standby_that_does_not_replay_is_said_to_be_behind() throws SQLException {
         map.put("audit-behind", "1");
         // The role of a node is shown only with its row, which a standby replays after the put has returned.
-        JsonNode replayed = await().atMost(Duration.ofMinutes(3))
-                .pollInSameThread()
+        JsonNode replayed = await().pollInSameThread()
                 .until(
                         () -> where("audit-behind"),
                         found -> found.findValuesAsText("role").contains("standby"));
@@ -352,8 +351,7 @@ class AuditTest {
 
             // An audit can be over before it has met a write. It is repeated until then, and none may find a
             // difference.
-            await().atMost(Duration.ofMinutes(3))
-                    .pollInSameThread()
+            await().pollInSameThread()
                     .until(
                             () -> remote.grid("audit", "--json")
                                     .expect(ExitCode.DONE)
@@ -411,8 +409,7 @@ class AuditTest {
         String primary = host(where(key), "primary");
         sql(primary, "SET synchronous_commit = remote_apply; " + UnusualSettings.on("ROLE throughline"));
         try {
-            await().atMost(Duration.ofMinutes(1))
-                    .pollInSameThread()
+            await().pollInSameThread()
                     .untilAsserted(() -> assertThat(where(key).findValuesAsText("role"))
                             .containsExactlyInAnyOrder("primary", "standby", "standby"));
             assertThat(grid.grid("status", "--json").json().findValuesAsText("role"))

@@ -1,9 +1,8 @@
 package io.throughline.cli;
 
-import static io.throughline.cli.fixture.ForegroundUp.SOON;
 import static io.throughline.cli.fixture.ForegroundUp.soon;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.fixture.ForegroundUp;
@@ -80,7 +79,7 @@ class BroughtBackTest {
         killed.forEach(ProcessHandle::destroyForcibly);
         killed.forEach(member -> member.onExit().join());
 
-        await().atMost(SOON).pollInterval(Duration.ofMillis(20)).until(() -> {
+        await().pollInterval(Duration.ofMillis(20)).until(() -> {
             Map<String, ProcessHandle> alive = up.members();
             boolean oneHasJoined = alive.entrySet().stream()
                     .anyMatch(member -> hasJoined(up.directory().member(member.getKey()), member.getValue()));

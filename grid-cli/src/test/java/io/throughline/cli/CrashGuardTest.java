@@ -1,5 +1,6 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.throughline.cli.terminal.ExitCode;
@@ -47,7 +48,7 @@ class CrashGuardTest {
                 .redirectError(err.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).isEqualTo(ExitCode.DEFECT.status());
             assertThat(err).content().contains("ran out of memory", "the hook ran");
         } finally {

@@ -1,8 +1,8 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.client.HazelcastClient;
@@ -429,7 +429,7 @@ class EarlierReleasesDataTest {
                     .addEntryListener((EntryEvictedListener<Object, Object>) event -> evicted.add(map), false);
         }
         List<GridState.Shard> shards = beside.existingState().shards();
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             get("prices", 1);
             get("customers", 1L);
             for (GridState.Shard shard : shards) {

@@ -1,12 +1,11 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.throughline.cli.fixture.Folders;
-import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Launcher;
@@ -144,9 +143,8 @@ class ExistingPostgresTest {
                             .out())
                     .contains("will not check that a standby has a write");
         }
-        await().atMost(ForegroundUp.SOON)
-                .until(() ->
-                        server.one("SELECT count(*) FROM pg_stat_replication").equals("0"));
+        await().until(() ->
+                server.one("SELECT count(*) FROM pg_stat_replication").equals("0"));
     }
 
     @Test
@@ -154,7 +152,7 @@ class ExistingPostgresTest {
     void after_a_fault_on_the_server_the_same_command_goes_on_with_the_corrected_file() throws IOException {
         server.configure("fsync = off");
         server.one("SELECT pg_reload_conf()");
-        await().atMost(ForegroundUp.SOON).until(() -> server.one("SHOW fsync").equals("off"));
+        await().until(() -> server.one("SHOW fsync").equals("off"));
         assertThat(launch(
                                 "up",
                                 "--detach",
@@ -444,9 +442,8 @@ class ExistingPostgresTest {
     }
 
     private void awaitNoSessions() {
-        await().atMost(ForegroundUp.SOON)
-                .until(() -> server.one("SELECT count(*) FROM pg_stat_activity WHERE usename LIKE 'throughline%'")
-                        .equals("0"));
+        await().until(() -> server.one("SELECT count(*) FROM pg_stat_activity WHERE usename LIKE 'throughline%'")
+                .equals("0"));
     }
 
     private String refusal(String... options) {

@@ -1,8 +1,9 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.fixture.Folders;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,7 +50,6 @@ import org.postgresql.replication.LogSequenceNumber;
 @Tag("soak")
 class ExistingServerTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String WAL_FUNCTIONS =
             "pg_current_wal_lsn, pg_current_wal_flush_lsn, pg_last_wal_replay_lsn, pg_stat_get_wal_receiver";
 
@@ -135,10 +134,8 @@ class ExistingServerTest {
     }
 
     private static void awaitStatus(Path folder, ExitCode exitCode, String... texts) {
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(grid(folder, "status").expect(exitCode).out())
-                                .contains(texts));
+        await().untilAsserted(() ->
+                assertThat(grid(folder, "status").expect(exitCode).out()).contains(texts));
     }
 
     @Test
@@ -167,9 +164,8 @@ class ExistingServerTest {
     void a_replica_that_hides_its_position_is_compared_but_is_not_blamed_for_being_late() {
         replica.execute("postgres", "SELECT pg_wal_replay_pause()");
         try {
-            await().atMost(PATIENCE)
-                    .until(() -> replica.one("SELECT pg_get_wal_replay_pause_state()")
-                            .equals("paused"));
+            await().until(() ->
+                    replica.one("SELECT pg_get_wal_replay_pause_state()").equals("paused"));
             grid(config, "put kv late 1").expect(ExitCode.DONE);
 
             assertThat(grid(config, "audit --map kv").expect(ExitCode.FAILED).out())
@@ -177,8 +173,7 @@ class ExistingServerTest {
         } finally {
             replica.execute("postgres", "SELECT pg_wal_replay_resume()");
         }
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> grid(config, "audit --map kv").expect(ExitCode.DONE));
+        await().untilAsserted(() -> grid(config, "audit --map kv").expect(ExitCode.DONE));
     }
 
     @Test
@@ -253,8 +248,7 @@ class ExistingServerTest {
                     "REVOKE pg_read_all_stats FROM throughline",
                     "ALTER SYSTEM RESET synchronous_standby_names",
                     "SELECT pg_reload_conf()");
-            await().atMost(PATIENCE)
-                    .until(() -> server.one("SHOW synchronous_standby_names").isEmpty());
+            await().until(() -> server.one("SHOW synchronous_standby_names").isEmpty());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.config.Config;
@@ -240,7 +240,7 @@ class MovingInTest {
         sql("UPDATE texts.entries SET expires_at = now() + interval '1 hour' WHERE map = 'text-alive' RETURNING key");
 
         // The member sees the changed row once its copy has left memory.
-        await().atMost(2, MINUTES).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+        await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             move(ExitCode.DONE, "--map text-alive");
             assertThat(hours("text-alive")).containsExactly("a 0 9 9");
         });

@@ -18,7 +18,6 @@ import io.throughline.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -211,8 +210,7 @@ class RunningGridTest {
         either.grid("put", "kv", "lost?", "here").expect(ExitCode.DONE);
 
         // The put has waited for only one standby, and only until that one had the row on disk.
-        JsonNode where = soon().pollDelay(Duration.ZERO)
-                .until(
+        JsonNode where = soon().until(
                         () -> either.grid("where", "lost?", "--json")
                                 .expect(ExitCode.DONE)
                                 .json(),

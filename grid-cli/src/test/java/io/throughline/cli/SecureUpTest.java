@@ -1,11 +1,10 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.client.HazelcastClient;
-import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.Launcher;
 import io.throughline.cli.fixture.Result;
@@ -101,7 +100,7 @@ class SecureUpTest {
 
         grid.grid("certificates", "--renew").expect(ExitCode.DONE);
 
-        await().atMost(ForegroundUp.SOON).until(() -> !shown().equals(before));
+        await().until(() -> !shown().equals(before));
     }
 
     private Certificate shown() throws IOException {

@@ -1,8 +1,8 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.client.HazelcastClient;
@@ -10,7 +10,6 @@ import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.cli.client.GridClients;
-import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Launcher;
@@ -109,8 +108,7 @@ class SecuringTest {
             try (SteadyWriter late = writer(client(GridLogin.of(directory.config())), "late-")) {
                 early.stop();
                 anonymous.shutdown();
-                await().atMost(ForegroundUp.SOON)
-                        .untilAsserted(() -> grid("secure", "--require").expect(ExitCode.DONE));
+                await().untilAsserted(() -> grid("secure", "--require").expect(ExitCode.DONE));
                 late.stop();
                 String rows = launch("export", "kv", "-").expect(ExitCode.DONE).out();
                 Map.of("early-", early, "late-", late).forEach((prefix, writer) -> {

@@ -1,12 +1,11 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.throughline.cli.fixture.Folders;
-import io.throughline.cli.fixture.ForegroundUp;
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.InProcess;
 import io.throughline.cli.fixture.Launcher;
@@ -75,10 +74,9 @@ class ShardsCommandTest {
         change("add east");
         assertThat(change("add east").path("changed").asBoolean()).isFalse();
         grid("shards remove shard-1 --yes", ExitCode.NO);
-        await().atMost(ForegroundUp.SOON)
-                .untilAsserted(() -> assertThat(InProcess.grid("status", "--config", outdated.toString())
-                                .out())
-                        .contains("east"));
+        await().untilAsserted(() -> assertThat(InProcess.grid("status", "--config", outdated.toString())
+                        .out())
+                .contains("east"));
         interruptDrain();
         assertThat(grid("shards", ExitCode.DONE).out()).contains("from shard-1 to east");
         Process replaced = startSlowDrain();
@@ -136,9 +134,8 @@ class ShardsCommandTest {
         change("rebalance");
         Node killed = primaryOf(1);
         ProcessHandle.of(killed.pid()).orElseThrow().destroyForcibly();
-        await().atMost(ForegroundUp.SOON)
-                .until(() -> !primaryOf(1).name().equals(killed.name())
-                        && InProcess.grid(arguments("status")).status() == 0);
+        await().until(() -> !primaryOf(1).name().equals(killed.name())
+                && InProcess.grid(arguments("status")).status() == 0);
         launch("restart");
         grid("secure", ExitCode.DONE);
         assertThat(grid("shards --json", ExitCode.DONE).json().findValues("rows").stream()
@@ -192,8 +189,7 @@ class ShardsCommandTest {
         Process drain = launcher.start(
                 Map.of(), home.resolve("drain.out"), err, arguments("shards drain shard-1 --yes --throttle 1KiB"));
         try {
-            await().atMost(ForegroundUp.SOON)
-                    .untilAsserted(() -> assertThat(err).content().containsPattern("copying, about .* left"));
+            await().untilAsserted(() -> assertThat(err).content().containsPattern("copying, about .* left"));
             return drain;
         } catch (RuntimeException e) {
             drain.destroy();
@@ -215,16 +211,13 @@ class ShardsCommandTest {
     }
 
     private void assertMoveIsShown() {
-        await().atMost(ForegroundUp.SOON)
-                .ignoreExceptionsInstanceOf(IOException.class)
-                .untilAsserted(() -> {
-                    assertThat(page("/metrics")).containsPattern("throughline_move_partitions\\S* [1-9]");
-                    assertThat(page("/console/grid.json")).contains("copying");
-                    assertThat(InProcess.grid(arguments("status")).out()).contains("from shard-1 to east, copying");
-                    assertThat(InProcess.grid(arguments("doctor --json --puts 1"))
-                                    .out())
-                            .contains("from shard-1 to east is under way");
-                });
+        await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
+            assertThat(page("/metrics")).containsPattern("throughline_move_partitions\\S* [1-9]");
+            assertThat(page("/console/grid.json")).contains("copying");
+            assertThat(InProcess.grid(arguments("status")).out()).contains("from shard-1 to east, copying");
+            assertThat(InProcess.grid(arguments("doctor --json --puts 1")).out())
+                    .contains("from shard-1 to east is under way");
+        });
     }
 
     private String page(String path) throws IOException {

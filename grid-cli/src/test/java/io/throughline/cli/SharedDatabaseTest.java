@@ -1,9 +1,9 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.admin.Inspection;
@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -152,9 +151,8 @@ class SharedDatabaseTest {
                 Statement statement = writer.createStatement()) {
             statement.execute("BEGIN; INSERT INTO customers (id) VALUES (1)");
             new Thread(removal).start();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> older.one("SELECT bool_or(NOT granted) FROM pg_locks")
-                            .equals("t"));
+            await().until(() ->
+                    older.one("SELECT bool_or(NOT granted) FROM pg_locks").equals("t"));
             statement.execute("UPDATE customers SET name = 'Ada'; COMMIT");
         }
         removal.get();
@@ -289,9 +287,8 @@ class SharedDatabaseTest {
 
         newer.execute("reports", "ALTER SUBSCRIPTION reports REFRESH PUBLICATION");
         newer.execute("published", "UPDATE throughline.grid SET shard = shard");
-        await().atMost(Duration.ofMinutes(2))
-                .until(() -> newer.one("reports", "SELECT bool_and(srsubstate IN ('s', 'r')) FROM pg_subscription_rel")
-                        .equals("t"));
+        await().until(() -> newer.one("reports", "SELECT bool_and(srsubstate IN ('s', 'r')) FROM pg_subscription_rel")
+                .equals("t"));
         newer.execute("published", "UPDATE throughline.grid SET made_at = now()");
         awaitSubscriber();
         remove(newer, "published", grid);
@@ -354,9 +351,8 @@ class SharedDatabaseTest {
         assertThat(newer.one("reports", TABLES)).isEqualTo(newer.one("published", TABLES));
         String rows =
                 newer.one("published", "INSERT INTO customers (id) SELECT count(*) + 1 FROM customers RETURNING id");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() ->
-                        newer.one("reports", "SELECT count(*) FROM customers").equals(rows));
+        await().until(() ->
+                newer.one("reports", "SELECT count(*) FROM customers").equals(rows));
     }
 
     private static void create(HandMadeServer server, String database) {

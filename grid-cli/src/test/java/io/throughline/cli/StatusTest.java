@@ -1,7 +1,7 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.cli.fixture.Grids;
 import io.throughline.cli.fixture.SharedGrid;
@@ -11,7 +11,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,29 +48,24 @@ class StatusTest {
 
     @Test
     void an_acknowledged_write_is_safe_or_why_not_and_what_to_do() throws SQLException {
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(firstLine())
-                        .isEqualTo(
-                                "An acknowledged write is safe now: a primary and a standby have it on their disks."));
+        await().untilAsserted(() -> assertThat(firstLine())
+                .isEqualTo("An acknowledged write is safe now: a primary and a standby have it on their disks."));
         try {
             onPrimary("ALTER SYSTEM SET synchronous_standby_names = ''");
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(firstLine())
-                            .isEqualTo("An acknowledged write is safe now, but some are not taken: shard-1:"
-                                    + " synchronous_standby_names is empty: its writes are on one machine only. Name its standbys"
-                                    + " there, or, if it is not meant to have any, set durability to provider or single in"
-                                    + " throughline.yaml."));
+            await().untilAsserted(() -> assertThat(firstLine())
+                    .isEqualTo("An acknowledged write is safe now, but some are not taken: shard-1:"
+                            + " synchronous_standby_names is empty: its writes are on one machine only. Name its standbys"
+                            + " there, or, if it is not meant to have any, set durability to provider or single in"
+                            + " throughline.yaml."));
 
             onPrimary("ALTER SYSTEM RESET synchronous_standby_names", "ALTER SYSTEM SET fsync = off");
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(firstLine())
-                            .startsWith(
-                                    "An acknowledged write is not safe now: shard-1: fsync is off: a power cut can take what was"
-                                            + " acknowledged. ALTER SYSTEM SET fsync = on"));
+            await().untilAsserted(() -> assertThat(firstLine())
+                    .startsWith(
+                            "An acknowledged write is not safe now: shard-1: fsync is off: a power cut can take what was"
+                                    + " acknowledged. ALTER SYSTEM SET fsync = on"));
         } finally {
             onPrimary("ALTER SYSTEM RESET synchronous_standby_names", "ALTER SYSTEM RESET fsync");
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> grid.grid("status").status() == ExitCode.DONE.status());
+            await().until(() -> grid.grid("status").status() == ExitCode.DONE.status());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,7 +25,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -293,7 +292,7 @@ class TransferTest {
 
             try (BufferedReader pipe = Files.newBufferedReader(out)) {
                 // The export can't finish while nobody reads the pipe.
-                await().atMost(Duration.ofMinutes(1)).until(() -> endExportConnections() > 0);
+                await().until(() -> endExportConnections() > 0);
                 assertThat(pipe.lines()
                                 .filter(line -> line.endsWith("," + value))
                                 .map(line -> line.substring(0, line.indexOf(','))))
@@ -499,7 +498,7 @@ class TransferTest {
         Process process =
                 grid.start(grid.newFile("interrupted.out"), err, "import", "kv", file.toString(), "--in-flight", "1");
         Path checkpoint = grid.newFile("interrupted.ndjson.checkpoint");
-        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(checkpoint));
+        await().until(() -> Files.exists(checkpoint));
 
         // By SIGTERM: SIGINT is ignored by what a shell has started in the background, which this test may have been.
         process.destroy();

@@ -1,9 +1,9 @@
 package io.throughline.cli;
 
-import static io.throughline.cli.fixture.ForegroundUp.SOON;
 import static io.throughline.cli.fixture.ForegroundUp.soon;
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.client.HazelcastClient;
@@ -21,7 +21,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -130,7 +129,7 @@ class UpTest {
     void a_signal_stops_everything_in_order_with_exit_code_0() throws InterruptedException {
         up.process().destroy();
 
-        assertThat(up.process().waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(up.process().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         assertThat(up.process().exitValue()).isZero();
         assertThat(up.said()).contains("Stopped.");
         assertThat(up.members()).isEmpty();
@@ -160,7 +159,7 @@ class UpTest {
         assertThat(up.grid("get", "kv", "a").expect(ExitCode.DONE).out()).contains("kept");
 
         String loads = "standbys read [1-9]\\d* % of the loads, and were behind in \\d+ % of their queries";
-        await().atMost(SOON).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             up.grid("get", "kv", "absent");
             assertThat(up.grid("where", "absent").expect(ExitCode.DONE).out())
                     .containsPattern("loads +" + loads)
@@ -179,10 +178,8 @@ class UpTest {
                 RunningGrid.in(up.directory()).clientConfig());
         client.getMap("orders").set("k", "v");
         client.shutdown();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> assertThat(up.grid("status").expect(ExitCode.DONE).out())
-                                .contains("maps in memory only: orders"));
+        await().untilAsserted(() ->
+                assertThat(up.grid("status").expect(ExitCode.DONE).out()).contains("maps in memory only: orders"));
     }
 
     @ParameterizedTest

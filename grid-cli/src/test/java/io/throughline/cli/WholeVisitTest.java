@@ -1,7 +1,7 @@
 package io.throughline.cli;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +30,6 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -254,8 +253,7 @@ class WholeVisitTest {
         Path out = home.resolve("out");
         Path err = home.resolve("err");
         Process restart = launcher.start(Map.of(), out, err, inFolder("restart"));
-        await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(err).content().containsPattern("member-1 +starting"));
+        await().untilAsserted(() -> assertThat(err).content().containsPattern("member-1 +starting"));
         grid("restart").expect(ExitCode.BUSY);
 
         restart.destroy();

@@ -1,12 +1,11 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,8 +93,7 @@ class CallOrderTest {
             awaitCalls();
 
             stock.unlock(key);
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(heard).isEqualTo(values));
+            await().untilAsserted(() -> assertThat(heard).isEqualTo(values));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
@@ -9,7 +9,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.Throughline;
 import io.throughline.member.SharedGrid;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -33,8 +32,7 @@ class EmbeddedMemberTest {
                 ResilientGrid.open(member, TestClient.settings(grid, ""), new SimpleMeterRegistry())) {
             ResilientMap<String> kv = resilient.map("kv");
             List<String> keys = Stream.generate(grid::freshKey).limit(50).toList();
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> keys.stream().allMatch(key -> kv.put(key, "v") == ServedBy.CACHE));
+            await().until(() -> keys.stream().allMatch(key -> kv.put(key, "v") == ServedBy.CACHE));
             keys.forEach(key -> assertThat(grid.client().getMap("kv").get(key)).isEqualTo("v"));
 
             grid.member(1).pause();
@@ -54,8 +52,7 @@ class EmbeddedMemberTest {
             member.shutdown();
             grid.restore();
         }
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(grid.client().getCluster().getMembers()).hasSize(3));
+        await().untilAsserted(() ->
+                assertThat(grid.client().getCluster().getMembers()).hasSize(3));
     }
 }

@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -19,7 +20,6 @@ import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ class Ipv6ServerTest {
                     .heap("256m")
                     .jvmOption("-XX:TieredStopAtLevel=1")
                     .start()) {
-                member.awaitReady(Duration.ofMinutes(2));
+                member.awaitReady(PATIENCE);
                 write(members, settings);
                 member.kill();
             }

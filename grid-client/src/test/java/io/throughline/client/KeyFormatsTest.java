@@ -1,8 +1,8 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -65,7 +64,7 @@ class KeyFormatsTest {
         List<K> keys = IntStream.range(1, 20).mapToObj(keyOf).toList();
         K cached = keyOf.apply(0);
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> map.put(cached, "put") == ServedBy.CACHE);
+        await().until(() -> map.put(cached, "put") == ServedBy.CACHE);
         keys.forEach(key -> assertThat(map.putIfAbsent(key, "direct").applied()).isTrue());
 
         assertThat(grid.client().getMap(name).get(cached)).isEqualTo("put");
@@ -98,8 +97,7 @@ class KeyFormatsTest {
             } finally {
                 grid.restore();
             }
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> "after".equals(grid.client().getMap("longs").get(key)));
+            await().until(() -> "after".equals(grid.client().getMap("longs").get(key)));
         }
     }
 

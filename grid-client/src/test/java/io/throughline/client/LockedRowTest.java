@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,11 +58,11 @@ class LockedRowTest {
             Thread.sleep(300); // they have met the lock
             for (String other : grid.freshKeysOn(SHARD, 100)) {
                 long begin = System.nanoTime();
-                kv.putIfAbsentAsync(other, "v").toCompletableFuture().get(30, TimeUnit.SECONDS);
+                resultOf(kv.putIfAbsentAsync(other, "v").toCompletableFuture());
                 latencies.add(Duration.ofNanos(System.nanoTime() - begin));
             }
             for (CompletableFuture<ServedBy> each : refused) {
-                assertThatThrownBy(() -> each.get(30, TimeUnit.SECONDS))
+                assertThatThrownBy(() -> resultOf(each))
                         .hasMessageContaining(" ROW_LOCKED] ")
                         .hasMessageContaining("its row is locked by session ")
                         .hasMessageContaining("idle in transaction")

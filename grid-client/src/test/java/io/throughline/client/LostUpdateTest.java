@@ -1,8 +1,9 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -28,7 +29,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -244,7 +244,7 @@ class LostUpdateTest {
 
     private static boolean wasWritten(CompletableFuture<Void> sent) throws Exception {
         try {
-            sent.get(30, TimeUnit.SECONDS);
+            resultOf(sent);
             return true;
         } catch (ExecutionException refused) {
             assertThat(refused).hasMessageContaining("ATTEMPT_");
@@ -259,7 +259,7 @@ class LostUpdateTest {
         DirectOperation operation = rows.put(key, "A");
         // The attempt must land, and nothing waits for its deadline.
         SentAttempt attempt = operation.attempt(Duration.ofSeconds(30));
-        send(key, attempt, "A").get(30, TimeUnit.SECONDS);
+        resultOf(send(key, attempt, "A"));
         assertThat(rows.replace(key, "A", "A and B").run(null, sending()).applied())
                 .isTrue();
         assertThat(operation.run(attempt, sending()).applied()).isTrue();
@@ -296,14 +296,14 @@ class LostUpdateTest {
                 awaitQueued(2, Duration.ZERO);
                 assertThat(heldFirst.isHeld()).isTrue();
             }
-            fillsTheLane.get(30, TimeUnit.SECONDS);
+            resultOf(fillsTheLane);
             awaitLockWaits(key, 1); // the batch with both, at the row before
             assertThat(operation.run(attempt, sending()).applied()).isTrue();
             assertThat(rows.put(key, "B").run(null, sending()).applied()).isTrue();
             assertThat(waitsBefore).isNotDone();
             assertThat(heldBefore.isHeld()).isTrue();
         }
-        assertThatThrownBy(() -> sent.get(30, TimeUnit.SECONDS)).hasMessageContaining("ATTEMPT_");
+        assertThatThrownBy(() -> resultOf(sent)).hasMessageContaining("ATTEMPT_");
         assertThat(row(key)).isEqualTo("B");
     }
 
@@ -321,17 +321,13 @@ class LostUpdateTest {
     }
 
     private void awaitLockWaits(String key, int count) {
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> grid.sqlOf(key)
-                                .count(
-                                        "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'throughline member'"
-                                                + " AND wait_event_type = 'Lock'")
-                        == count);
+        await().until(() -> grid.sqlOf(key)
+                        .count("SELECT count(*) FROM pg_stat_activity WHERE application_name = 'throughline member'"
+                                + " AND wait_event_type = 'Lock'")
+                == count);
     }
 
     private void awaitQueued(int count, Duration steadily) {
-        await().atMost(Duration.ofMinutes(1))
-                .during(steadily)
-                .until(() -> grid.metrics(1).sum("throughline_queue_waiting") >= count);
+        await().during(steadily).until(() -> grid.metrics(1).sum("throughline_queue_waiting") >= count);
     }
 }

@@ -1,7 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryAddedListener;
@@ -125,8 +125,7 @@ class ManyPutsTest {
         try {
             // For two write timeouts after it has gained a partition, a member calls no failure certain
             // (MigrationRetries).
-            await().atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofMillis(500))
+            await().pollInterval(Duration.ofMillis(500))
                     .untilAsserted(
                             () -> assertThat(kv.putEach(entries(keys, "none ")).values())
                                     .extracting(Outcome::failure)
@@ -175,7 +174,7 @@ class ManyPutsTest {
         assertThat(commits() - commitsBefore).isBetween(2L, 100L);
         String last = grid.freshKey();
         kv.put(last, "through the cache");
-        await().atMost(Duration.ofMinutes(1)).until(() -> added.contains(last));
+        await().until(() -> added.contains(last));
         other.removeEntryListener(listener);
         assertThat(added).doesNotContainAnyElementsOf(keys.subList(100, 1000));
     }

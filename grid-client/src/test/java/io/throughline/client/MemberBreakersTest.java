@@ -1,7 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.client.MemberBreakers.Permit;
 import io.throughline.client.MemberBreakers.Work;
@@ -24,7 +24,7 @@ class MemberBreakersTest {
         assertThat(breakers.stillOwns(permit, key)).isTrue();
         try {
             grid.ownerOf(key).kill();
-            await().atMost(Duration.ofSeconds(30)).until(() -> !breakers.stillOwns(permit, key));
+            await().until(() -> !breakers.stillOwns(permit, key));
         } finally {
             grid.restore();
         }
@@ -53,7 +53,7 @@ class MemberBreakersTest {
             Permit.giveBack(breakers.ask(key, "shard-1", Work.READ), true);
         }
         assertThat(breakers.ask(key, "shard-1", Work.READ)).isNull();
-        await().atMost(Duration.ofSeconds(5)).until(() -> {
+        await().until(() -> {
             Permit probe = breakers.ask(key, "shard-1", Work.READ);
             if (probe == null) {
                 return false;

@@ -1,8 +1,8 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
@@ -97,12 +97,11 @@ class MemberEvictionsTest {
         });
         Evictor evictor = Evictor.of(started);
         Evictor ofMember = Evictor.of(owner);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> evictor.wayTo(idOf(owner)) == Evictor.Way.TOGETHER
-                        && evictor.wayTo(idOf(other)) == Evictor.Way.TOGETHER
-                        && IntStream.range(0, 271)
-                                .allMatch(partition -> evictor.ownerOf(partition) != null
-                                        && Objects.equals(evictor.ownerOf(partition), ofMember.ownerOf(partition))));
+        await().until(() -> evictor.wayTo(idOf(owner)) == Evictor.Way.TOGETHER
+                && evictor.wayTo(idOf(other)) == Evictor.Way.TOGETHER
+                && IntStream.range(0, 271)
+                        .allMatch(partition -> evictor.ownerOf(partition) != null
+                                && Objects.equals(evictor.ownerOf(partition), ofMember.ownerOf(partition))));
         return started;
     }
 
@@ -173,7 +172,7 @@ class MemberEvictionsTest {
         awaitAll(evict(keys));
 
         // Partitions with other tests' long-lived entries do take operations, for which an answer waits only briefly.
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             int stamp = changeStampOf(key);
             long operations = operationsOfOwner();
 
@@ -302,7 +301,7 @@ class MemberEvictionsTest {
         }
         awaitAll(told);
         assertThat(messagesOf(client) - before).isLessThan(keys.size() / 50);
-        await().atMost(Duration.ofMinutes(1)).until(() -> !overlay.has("kv", beyond));
+        await().until(() -> !overlay.has("kv", beyond));
         assertNoCopyOf(beyond);
     }
 

@@ -1,8 +1,8 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocationServiceImpl;
@@ -120,15 +120,13 @@ class MemberReadsTest {
     /** The client learns of the members and their partitions in its own time. */
     private void awaitFewMessages() {
         PartitionService known = client.getPartitionService();
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> grid.members().stream()
-                        .allMatch(member -> grid.keysOf(member, "owned-").stream()
-                                .map(key -> known.getPartition(key).getOwner())
-                                .allMatch(owner -> owner != null
-                                        && owner.getUuid()
-                                                .equals(member.getLocalEndpoint()
-                                                        .getUuid()))));
-        await().atMost(Duration.ofMinutes(1)).until(() -> messagesOf(() -> kv.getAll(newKeys(100))) < FEW_MESSAGES);
+        await().until(() -> grid.members().stream()
+                .allMatch(member -> grid.keysOf(member, "owned-").stream()
+                        .map(key -> known.getPartition(key).getOwner())
+                        .allMatch(owner -> owner != null
+                                && owner.getUuid()
+                                        .equals(member.getLocalEndpoint().getUuid()))));
+        await().until(() -> messagesOf(() -> kv.getAll(newKeys(100))) < FEW_MESSAGES);
     }
 
     private long messagesOf(Runnable calls) {
@@ -210,9 +208,8 @@ class MemberReadsTest {
                 Collections.nCopies(100, keys).stream().flatMap(List::stream).toList();
 
         // How many gets meet depends on the machine, so this is tried until most have.
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> messagesOf(() ->
-                                assertThat(getConcurrently(kv, many).values()).containsOnly(cached("v")))
+        await().until(() ->
+                messagesOf(() -> assertThat(getConcurrently(kv, many).values()).containsOnly(cached("v")))
                         < many.size() / 2);
     }
 

@@ -1,11 +1,10 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -56,7 +55,7 @@ class MembersGoneTest {
             assertThat(kv.putAll(many).values()).containsOnly(ServedBy.SHARD);
             assertThat(kv.getAll(many.keySet()))
                     .allSatisfy((key, found) -> assertThat(found.value()).isEqualTo(many.get(key)));
-            await().atMost(Duration.ofSeconds(30)).until(() -> {
+            await().until(() -> {
                 assertThat(readOnStandbys.getAll(many.keySet()))
                         .allSatisfy((key, found) -> assertThat(found.value()).isEqualTo(many.get(key)));
                 return reader.meters().get("throughline.client.standby.loads").counters().stream()
@@ -64,7 +63,7 @@ class MembersGoneTest {
             });
 
             grid.restore();
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(kv.put(grid.freshKey(), "after")).isEqualTo(ServedBy.CACHE);
                 assertThat(kv.get(written)).isEqualTo(new Reading<>("during 19", ServedBy.CACHE));
             });

@@ -1,14 +1,13 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.StepwiseMove;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -70,8 +69,7 @@ class MovingPartitionsTest {
 
     private void awaitRounds(List<Future<List<String>>> callers) {
         int enough = rounds.get() + 16;
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> rounds.get() > enough || callers.stream().anyMatch(Future::isDone));
+        await().until(() -> rounds.get() > enough || callers.stream().anyMatch(Future::isDone));
     }
 
     private List<String> writeAndCheck(ResilientMap<String> kv) {

@@ -1,7 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.config.NearCacheConfig;
@@ -9,7 +9,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,7 @@ class NearCacheTest {
         expected.put(written(null, key -> kv.putEach(Map.of(key, "new"))), "new");
 
         expected.forEach((key, value) -> {
-            await().atMost(Duration.ofMinutes(1)).until(() -> kv.get(key).servedBy() == ServedBy.CACHE);
+            await().until(() -> kv.get(key).servedBy() == ServedBy.CACHE);
             assertEveryReadFinds(key, value);
             assertThat(plain.get(key)).as("the same client's IMap").isEqualTo(value);
         });

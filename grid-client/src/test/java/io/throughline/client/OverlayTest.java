@@ -1,7 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.hazelcast.Partitions;
@@ -28,7 +28,7 @@ class OverlayTest {
                 TestClient.of(grid, "fallback: {overlay: 1s}\n").warmUp(grid)) {
             assertThat(client.kv().put(key, "new")).isEqualTo(ServedBy.SHARD);
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            await().until(() -> {
                 Reading<String> reading = client.kv().get(key);
                 assertThat(reading.value()).isEqualTo("new");
                 return reading.servedBy() == ServedBy.CACHE;
@@ -59,16 +59,15 @@ class OverlayTest {
 
             // A replace waits for its eviction, and a get of the same thread would wait for the replace.
             var replaced = CompletableFuture.supplyAsync(() -> kv.replace(key, "old", "new"));
-            await().atMost(Duration.ofMinutes(1))
-                    .during(Duration.ofMillis(1_500))
+            await().during(Duration.ofMillis(1_500))
                     .until(() -> TestClient.rows(grid, List.of(key)).containsValue("new"));
             assertThat(kv.get(key)).isEqualTo(new Reading<>("new", ServedBy.SHARD));
 
             long unlocked = System.nanoTime();
             psql.rollback();
             assertThat(replaced.join().applied()).isTrue();
-            await().atMost(Duration.ofMinutes(1)).until(() -> "new".equals(owner.get(key)));
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            await().until(() -> "new".equals(owner.get(key)));
+            await().until(() -> {
                 Reading<String> reading = kv.get(key);
                 assertThat(reading.value()).isEqualTo("new");
                 return reading.servedBy() == ServedBy.CACHE;
@@ -90,7 +89,7 @@ class OverlayTest {
             // A condition that fails puts its key into the overlay, and evicts nothing.
             assertThat(client.kv().putIfAbsent(key, "other").applied()).isFalse();
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            await().until(() -> {
                 Reading<String> reading = client.kv().get(key);
                 assertThat(reading.value()).isEqualTo("new");
                 return reading.servedBy() == ServedBy.CACHE;

@@ -1,7 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
@@ -86,8 +86,6 @@ class RandomStallsTest {
 
     private static void pause(Duration length) {
         long until = System.nanoTime() + length.toNanos();
-        await().atMost(length.plusSeconds(5))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> System.nanoTime() >= until);
+        await().pollInterval(Duration.ofMillis(20)).until(() -> System.nanoTime() >= until);
     }
 }

@@ -1,8 +1,8 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import io.micrometer.core.instrument.Meter;
@@ -15,7 +15,6 @@ import io.throughline.member.SharedGrid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -77,7 +76,7 @@ class ResilientMapTest {
     @Test
     void a_put_and_a_get_are_served_by_the_cache() {
         String key = grid.freshKey();
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(kv.put(key, "v")).isEqualTo(ServedBy.CACHE);
             assertThat(kv.get(key)).isEqualTo(new Reading<>("v", ServedBy.CACHE));
         });
@@ -255,13 +254,12 @@ class ResilientMapTest {
         for (String shard : List.of("shard-1", "shard-2")) {
             try (TestClient idle = TestClient.of(grid, TestClient.PATIENT)) {
                 idle.kv().put(grid.freshKey(), "v");
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(() -> assertThat(idle.meters()
-                                        .get("hikaricp.connections")
-                                        .tag("pool", shard)
-                                        .gauge()
-                                        .value())
-                                .isEqualTo(1));
+                await().untilAsserted(() -> assertThat(idle.meters()
+                                .get("hikaricp.connections")
+                                .tag("pool", shard)
+                                .gauge()
+                                .value())
+                        .isEqualTo(1));
             }
         }
     }

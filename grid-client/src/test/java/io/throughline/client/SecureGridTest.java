@@ -1,8 +1,8 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -167,7 +167,7 @@ class SecureGridTest {
     }
 
     private static void awaitDenied(ThrowingCallable call, String... words) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertDenied(call, words));
+        await().untilAsserted(() -> assertDenied(call, words));
     }
 
     private <K> void assertOnlyTheWriterWrites(String name, Class<K> keys, K key, Object value) {
@@ -236,7 +236,7 @@ class SecureGridTest {
     void a_user_reads_from_standbys() {
         ResilientMap<String> copied = writer.map("copied");
         List<String> keys = IntStream.range(0, 60).mapToObj(Integer::toString).toList();
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             // After a direct write, the key is read at its shard.
             keys.forEach(key -> copied.putIfAbsent(key, "value"));
             assertThat(copied.getAll(keys).values()).extracting(Reading::value).containsOnly("value");

@@ -1,8 +1,9 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -296,7 +297,7 @@ class SerializedMapsTest {
         member.getMap("orders").set("new", record);
 
         assertThat(grid.map("orders").getAsync("new"))
-                .succeedsWithin(Duration.ofMinutes(1))
+                .succeedsWithin(PATIENCE)
                 .isEqualTo(new Reading<>(record, ServedBy.CACHE));
         assertThat(grid.map("orders").get("absent").value()).isNull();
     }
@@ -394,8 +395,7 @@ class SerializedMapsTest {
         HazelcastInstance doomed =
                 Throughline.open(settings, new SimpleMeterRegistry()).join(config);
         try (ResilientGrid embedded = ResilientGrid.open(member, settings, new SimpleMeterRegistry())) {
-            String key = await().atMost(Duration.ofSeconds(60))
-                    .until(
+            String key = await().until(
                             shared::freshKey,
                             fresh -> doomed.getCluster()
                                             .getLocalMember()
@@ -414,12 +414,12 @@ class SerializedMapsTest {
 
                 doomed.getLifecycleService().terminate();
 
-                assertThat(decision).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(new Decision<>(true, null));
+                assertThat(decision).succeedsWithin(PATIENCE).isEqualTo(new Decision<>(true, null));
             });
         } finally {
             Stalling.RELEASED.complete(null);
             doomed.getLifecycleService().terminate();
-            await().atMost(Duration.ofSeconds(60)).until(member.getPartitionService()::isClusterSafe);
+            await().until(member.getPartitionService()::isClusterSafe);
         }
     }
 
@@ -454,16 +454,14 @@ class SerializedMapsTest {
                 member.getMap("plain").unlock("fallen");
             }
 
-            Reading<String> reading = await().atMost(Duration.ofMinutes(2))
-                    .until(() -> map.get("fallen"), read -> read.servedBy() == ServedBy.CACHE);
+            Reading<String> reading = await().until(() -> map.get("fallen"), read -> read.servedBy() == ServedBy.CACHE);
             assertThat(reading.value()).isEqualTo("direct");
         }
         String lifetime =
                 "SELECT (expires_at - ttl_start)::text FROM plain.entries WHERE key = 'fallen' AND expires_at IS NOT NULL";
-        await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(SHARDS.stream()
-                                .flatMap(shard -> shared.sql(shard, "serialized").<String>column(lifetime).stream()))
-                        .containsExactly("02:00:00"));
+        await().untilAsserted(() -> assertThat(SHARDS.stream()
+                        .flatMap(shard -> shared.sql(shard, "serialized").<String>column(lifetime).stream()))
+                .containsExactly("02:00:00"));
     }
 
     @Test
@@ -483,11 +481,9 @@ class SerializedMapsTest {
 
             String renewed =
                     "SELECT key FROM plain.entries WHERE key = 'idle' AND expires_at > now() + interval '2 hours'";
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> SHARDS.stream()
-                            .anyMatch(shard -> !shared.sql(shard, "serialized")
-                                    .column(renewed)
-                                    .isEmpty()));
+            await().until(() -> SHARDS.stream()
+                    .anyMatch(shard ->
+                            !shared.sql(shard, "serialized").column(renewed).isEmpty()));
         }
     }
 

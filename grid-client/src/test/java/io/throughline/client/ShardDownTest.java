@@ -1,8 +1,9 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.Node;
 import io.throughline.mapstore.ErrorCode;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,9 +98,7 @@ class ShardDownTest {
             assertEachTellsItsOwn(kv, sick, healthy);
 
             grid.shards().resume(primary);
-            await().atMost(Duration.ofSeconds(30))
-                    .ignoreExceptions()
-                    .until(() -> kv.put(sick.get(1), "after") == ServedBy.CACHE);
+            await().ignoreExceptions().until(() -> kv.put(sick.get(1), "after") == ServedBy.CACHE);
             assertThat(kv.get(sick.get(1)).value()).isEqualTo("after");
             return took;
         }
@@ -134,7 +132,7 @@ class ShardDownTest {
 
     private static ErrorCode codeOf(CompletableFuture<ServedBy> put) throws Exception {
         try {
-            throw new AssertionError("served by " + put.get(60, TimeUnit.SECONDS));
+            throw new AssertionError("served by " + resultOf(put));
         } catch (ExecutionException e) {
             return ((ThroughlineException) Objects.requireNonNull(e.getCause())).code();
         }

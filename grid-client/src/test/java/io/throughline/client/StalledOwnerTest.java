@@ -1,8 +1,8 @@
 package io.throughline.client;
 
-import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.client.impl.spi.impl.ClientInvocation;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -152,12 +151,10 @@ class StalledOwnerTest {
         // Three failures for each shard, and single probes from then on.
         assertThat(sent).hasSizeBetween(6, 30);
         owner.resume();
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(kv.put(keys.get(0), "w"))
-                        .as("probed, and asked again by itself")
-                        .isEqualTo(ServedBy.CACHE));
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
+        await().untilAsserted(() -> assertThat(kv.put(keys.get(0), "w"))
+                .as("probed, and asked again by itself")
+                .isEqualTo(ServedBy.CACHE));
+        await().untilAsserted(
                         () -> assertThat(console()).as("members hear of it").containsPattern("\"fallbacks\":[1-9]"));
         return new PutMillis(sent, direct);
     }
@@ -203,7 +200,7 @@ class StalledOwnerTest {
         keys.forEach(key -> puts.add(kv.putAsync(key, "v").toCompletableFuture()));
         client.grid().close();
         for (CompletableFuture<ServedBy> put : puts) {
-            assertThat(put.get(30, TimeUnit.SECONDS)).isEqualTo(ServedBy.SHARD);
+            assertThat(resultOf(put)).isEqualTo(ServedBy.SHARD);
         }
     }
 
@@ -229,15 +226,14 @@ class StalledOwnerTest {
         List<String> keys =
                 IntStream.range(0, KEYS).mapToObj(number -> grid.freshKey()).toList();
         try (Writers writers = Writers.start(kv, keys, PUTS_A_SECOND)) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> writers.written() > KEYS);
+            await().until(() -> writers.written() > KEYS);
             grid.member(2).pause();
             long until = System.nanoTime() + STALL.toNanos();
             Map<String, String> before = Map.copyOf(writers.last());
             await("a put of every key during the stall")
-                    .atMost(PATIENCE)
                     .until(() -> Collections.disjoint(
                             before.entrySet(), writers.last().entrySet()));
-            await().atMost(PATIENCE).until(() -> System.nanoTime() > until);
+            await().until(() -> System.nanoTime() > until);
             grid.restore(); // wakes it, and starts it again where it has been fenced
             writers.stop();
             System.out.println(
@@ -254,8 +250,7 @@ class StalledOwnerTest {
     private void assertNothingWentBack(Map<String, String> last) {
         assertThat(new TreeMap<>(TestClient.rows(grid, last.keySet()))).isEqualTo(new TreeMap<>(last));
         IMap<String, String> plain = grid.client().getMap("kv");
-        await().atMost(Duration.ofSeconds(10))
-                .untilAsserted(() ->
-                        assertThat(new TreeMap<>(plain.getAll(last.keySet()))).isEqualTo(new TreeMap<>(last)));
+        await().untilAsserted(() ->
+                assertThat(new TreeMap<>(plain.getAll(last.keySet()))).isEqualTo(new TreeMap<>(last)));
     }
 }

@@ -1,6 +1,6 @@
 package io.throughline.client;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +67,7 @@ final class TestClient implements AutoCloseable {
 
     /** The first operations of a new client take longer than its cache-timeout on a busy machine. */
     TestClient warmUp(SharedGrid grid) {
-        await().atMost(Duration.ofMinutes(2)).until(() -> {
+        await().until(() -> {
             kv().get(grid.freshKey());
             return Stream.generate(grid::freshKey).limit(50).allMatch(key -> kv().put(key, "warm") == ServedBy.CACHE);
         });

@@ -1,8 +1,8 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.RefusedException;
 import io.throughline.member.SharedGrid;
@@ -48,7 +48,7 @@ class TimeToLiveTest {
     void a_put_through_a_member_stores_the_time_to_live_and_a_put_without_one_removes_it() {
         String key = grid.freshKey();
 
-        await().atMost(Duration.ofMinutes(2)).until(() -> codes.put(key, "first", HOUR) == ServedBy.CACHE);
+        await().until(() -> codes.put(key, "first", HOUR) == ServedBy.CACHE);
         assertThat(row(key)).containsExactly("first 60");
 
         codes.putAsync(key, "second", HOUR.multipliedBy(2))

@@ -1,5 +1,7 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +86,7 @@ final class Writers implements AutoCloseable {
     /** Starts no more, and returns when nothing is under way. */
     void stop() {
         clock.shutdownNow();
-        org.awaitility.Awaitility.await()
-                .atMost(30, TimeUnit.SECONDS)
-                .until(() -> inFlight.get() == 0 && clock.isTerminated());
+        await().until(() -> inFlight.get() == 0 && clock.isTerminated());
     }
 
     long slowestMillis() {

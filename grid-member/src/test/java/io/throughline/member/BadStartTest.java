@@ -1,5 +1,7 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,9 +21,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(SharedGrid.Once.class)
 @Tag("slow")
 class BadStartTest {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     Path config;
@@ -103,7 +101,7 @@ class BadStartTest {
                 "  serialization:\n    data-serializable-factories: [{factory-id: 7, class-name: " + name + "}]\n");
 
         try (MemberProcess member = builder().start()) {
-            assertThat(member.exitCode().get(2, TimeUnit.MINUTES)).isEqualTo(ExitCode.UNEXPECTED.status());
+            assertThat(resultOf(member.exitCode())).isEqualTo(ExitCode.UNEXPECTED.status());
             assertThat(member.log()).content().containsPattern("grid-member: .*" + cause);
         }
     }

@@ -1,6 +1,7 @@
 package io.throughline.member;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +29,6 @@ final class Browser implements AutoCloseable {
 
     /** Debian's name, and others'. */
     private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final ObjectMapper json = new ObjectMapper();
     private final AtomicInteger calls = new AtomicInteger();
@@ -66,12 +64,10 @@ final class Browser implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
-            await().atMost(PATIENCE)
-                    .until(() -> Files.exists(port) && Files.readAllLines(port).size() == 2);
+            await().until(() -> Files.exists(port) && Files.readAllLines(port).size() == 2);
             URI pages =
                     URI.create("http://127.0.0.1:" + Files.readAllLines(port).get(0) + "/json/list");
-            JsonNode opened = await().atMost(PATIENCE)
-                    .until(
+            JsonNode opened = await().until(
                             () -> json.readTree(pages.toURL().openStream()).path(0),
                             first -> first.has("webSocketDebuggerUrl"));
             socket = HttpClient.newHttpClient()
@@ -163,8 +159,7 @@ final class Browser implements AutoCloseable {
         process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
         others.forEach(ProcessHandle::destroyForcibly);
         // A dead orphan counts as alive until it is reaped, which some containers never do, but it has no command.
-        await().atMost(PATIENCE)
-                .until(() ->
-                        others.stream().allMatch(other -> other.info().command().isEmpty()));
+        await().until(() ->
+                others.stream().allMatch(other -> other.info().command().isEmpty()));
     }
 }

@@ -1,7 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.handmade.HandMadeServer;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
@@ -30,8 +30,6 @@ import org.postgresql.PGConnection;
 /** The page of a member in front of servers that were made by hand, and whose WAL functions raise errors as Aurora's do. */
 @Tag("soak")
 class ConsoleDurabilityTest {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static HandMadeServer primary;
     private static HandMadeServer standby;
@@ -179,6 +177,6 @@ class ConsoleDurabilityTest {
     }
 
     private static void shows(ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).untilAsserted(assertion);
+        await().untilAsserted(assertion);
     }
 }

@@ -1,7 +1,7 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -9,7 +9,6 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +93,7 @@ class ConsolePageTest {
     }
 
     private static void shows(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofMinutes(2)).untilAsserted(assertion);
+        await().untilAsserted(assertion);
     }
 
     /** What can be read in the row of this name. */

@@ -1,8 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -37,8 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(SharedGrid.Once.class)
 class ConsoleTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private final HttpClient http = HttpClient.newHttpClient();
     private final SharedGrid grid;
 
@@ -59,8 +57,8 @@ class ConsoleTest {
 
     @Test
     void any_member_tells_of_the_whole_grid() {
-        JsonNode told = await().atMost(PATIENCE)
-                .until(() -> document(2, ""), each -> states(each).equals(List.of("ready", "ready", "ready")));
+        JsonNode told =
+                await().until(() -> document(2, ""), each -> states(each).equals(List.of("ready", "ready", "ready")));
 
         assertThat(told.path("by").asText()).isEqualTo(grid.member(2).address());
         assertThat(told.path("members").findValuesAsText("owned").stream()
@@ -84,7 +82,7 @@ class ConsoleTest {
         long begin = document(1, "").path("time").asLong();
         String key = grid.freshKey();
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             kv.set(key, "v");
             kv.get(key);
             List<JsonNode> samples = samples(document(1, "?since=" + begin));
@@ -100,8 +98,7 @@ class ConsoleTest {
     void a_refusal_is_counted_by_its_code() {
         // Each member's next sample may still count another test's refusal.
         String sinceNow = "?since=" + document(3, "").path("time").asLong();
-        long begin = await().atMost(PATIENCE)
-                .until(
+        long begin = await().until(
                         () -> document(3, sinceNow),
                         told -> ownMembers(told)
                                 .allMatch(member -> member.path("samples").size() > 1))
@@ -114,14 +111,12 @@ class ConsoleTest {
                     .exceptionally(refused -> null);
         }
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(samples(document(3, "?since=" + begin)).stream()
-                                .flatMap(sample -> children(sample.path("refusals")))
-                                .filter(refusals ->
-                                        refusals.path("code").asText().startsWith("VALUE_"))
-                                .mapToInt(refusals -> refusals.path("count").asInt())
-                                .sum())
-                        .isEqualTo(3));
+        await().untilAsserted(() -> assertThat(samples(document(3, "?since=" + begin)).stream()
+                        .flatMap(sample -> children(sample.path("refusals")))
+                        .filter(refusals -> refusals.path("code").asText().startsWith("VALUE_"))
+                        .mapToInt(refusals -> refusals.path("count").asInt())
+                        .sum())
+                .isEqualTo(3));
     }
 
     @Test
@@ -159,7 +154,7 @@ class ConsoleTest {
         grid.client().getMap(map).set(key, "typed", 1, TimeUnit.HOURS);
         String page = "/console/where.json?map=" + map + "&key=";
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             JsonNode place = json(get(2, page + URLEncoder.encode(typed, UTF_8)));
             assertThat(place.path("partition").asInt())
                     .isEqualTo(grid.client()
@@ -195,7 +190,7 @@ class ConsoleTest {
         collect("move.", new ObjectMapper().valueToTree(new MoveFigures("", "", 0, "", 0, 0, 0, false)), fields);
         // This grid's shards have no such receiver. ConsoleDurabilityTest has one on the page.
         collect("shards.otherReceivers.", new ObjectMapper().valueToTree(new OtherReceiver("", "", "", "")), fields);
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             grid.client()
                     .getMap("documents")
                     .setAsync(grid.freshKey(), "no JSON")

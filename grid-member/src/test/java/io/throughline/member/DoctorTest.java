@@ -1,7 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,7 +21,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -222,7 +222,7 @@ class DoctorTest {
         try {
             Files.writeString(rules, "host all throughline all reject\n" + before);
             server.one("SELECT pg_reload_conf()");
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 Ended ended = doctor(grid.configDirectory(), "--health", health(), "--json");
                 assertThat(ended.finding("shard-2, " + standby.address(), "answer")
                                 .path("text")
@@ -236,10 +236,9 @@ class DoctorTest {
             Files.writeString(rules, before);
             server.one("SELECT pg_reload_conf()");
         }
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(doctor(grid.configDirectory(), "--health", health())
-                                .output())
-                        .doesNotContain("doesn't let"));
+        await().untilAsserted(() -> assertThat(
+                        doctor(grid.configDirectory(), "--health", health()).output())
+                .doesNotContain("doesn't let"));
     }
 
     private String health() {
@@ -247,7 +246,7 @@ class DoctorTest {
     }
 
     private void shows(MemberProcess member, String check, String level, String text) {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             JsonNode finding = doctor(
                             grid.configDirectory(),
                             "--health",
@@ -281,7 +280,7 @@ class DoctorTest {
                 .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0")
                 .start();
         try {
-            odd.awaitReady(Duration.ofMinutes(2));
+            odd.awaitReady(PATIENCE);
             shows(odd, "clock", "breaks-promise", " s ahead of the others'");
             shows(odd, "version", "costs-speed", "(another), where the grid has");
             shows(odd, "jvm", "costs-speed", "each callback starts a thread of its own");

@@ -1,14 +1,13 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.Throughline;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,8 +37,7 @@ class EmbeddedMemberExampleTest {
         } finally {
             member.shutdown();
         }
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(grid.client().getCluster().getMembers()).hasSize(3));
+        await().untilAsserted(() ->
+                assertThat(grid.client().getCluster().getMembers()).hasSize(3));
     }
 }

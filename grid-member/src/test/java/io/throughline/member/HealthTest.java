@@ -1,7 +1,7 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -63,7 +63,7 @@ class HealthTest {
         timeout = AT_ONCE;
         grid.shards().pause(primary);
         try {
-            await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 HttpResponse<String> answer = get("/health/ready");
                 assertThat(answer.statusCode()).isEqualTo(503);
                 assertThat(json.readTree(answer.body()).path("reason").asText()).startsWith("shard");
@@ -72,8 +72,7 @@ class HealthTest {
         } finally {
             grid.shards().resume(primary);
         }
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(get("/health/ready").statusCode()).isEqualTo(200));
     }
 

@@ -1,8 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.ShardHealth;
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -185,8 +184,7 @@ class InitCommandTest {
         Sql primary = grid.sql("shard-1");
         primary.update("ALTER SYSTEM " + change);
         primary.one("SELECT pg_reload_conf()");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> primary.one("SHOW full_page_writes").equals(then));
+        await().until(() -> primary.one("SHOW full_page_writes").equals(then));
     }
 
     private String superuser() {

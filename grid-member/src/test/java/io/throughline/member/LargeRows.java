@@ -1,11 +1,10 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.EntryProcessor;
 import io.throughline.localmembers.MemberProcess;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,12 +84,10 @@ public final class LargeRows {
     /** Checks that no member has ended, and that each gives back all that it had counted for calls. */
     public static void assertMembersRecover(SharedGrid grid) {
         assertThat(grid.members()).as("members that still run").allMatch(MemberProcess::isAlive);
-        await().atMost(Duration.ofSeconds(30))
-                .pollDelay(Duration.ZERO)
-                .untilAsserted(() -> assertThat(List.of("requests", "loads", "answers"))
-                        .allSatisfy(holder -> assertThat(held(grid, holder))
-                                .as("bytes held by %s", holder)
-                                .isZero()));
+        await().untilAsserted(() -> assertThat(List.of("requests", "loads", "answers"))
+                .allSatisfy(holder -> assertThat(held(grid, holder))
+                        .as("bytes held by %s", holder)
+                        .isZero()));
         grid.client().getMap("kv").evictAll();
     }
 

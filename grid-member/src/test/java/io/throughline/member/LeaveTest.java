@@ -1,7 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.throughline.localmembers.MemberProcess;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +49,7 @@ class LeaveTest {
 
         leaving.terminate();
         leaving.terminate();
-        int exit = leaving.exitCode().get(60, TimeUnit.SECONDS);
+        int exit = resultOf(leaving.exitCode());
         load.awaitMore();
         load.stop(writers);
 
@@ -72,7 +72,7 @@ class LeaveTest {
         try {
             leaving.terminate();
 
-            assertThat(leaving.exitCode().get(60, TimeUnit.SECONDS)).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
+            assertThat(resultOf(leaving.exitCode())).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
         } finally {
             grid.shards().resume(primary);
             load.stop(writers);
@@ -89,7 +89,7 @@ class LeaveTest {
         leaving.forEach(MemberProcess::terminate);
 
         for (MemberProcess member : leaving) {
-            assertThat(member.exitCode().get(60, TimeUnit.SECONDS)).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
+            assertThat(resultOf(member.exitCode())).isEqualTo(ExitCode.LEFT_IN_ORDER.status());
         }
         for (String shard : SHARDS) {
             assertThat(grid.sql(shard).<String>column("SELECT address FROM throughline.writer WHERE NOT fenced"))
@@ -146,7 +146,7 @@ class LeaveTest {
 
         void awaitMore() {
             long before = puts.get();
-            await().atMost(Duration.ofMinutes(1)).until(() -> puts.get() > before + 500);
+            await().until(() -> puts.get() > before + 500);
         }
 
         void stop(List<Thread> writers) throws InterruptedException {

@@ -1,8 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,7 +25,6 @@ import com.hazelcast.internal.metrics.MetricConsumer;
 import com.hazelcast.internal.metrics.MetricDescriptor;
 import com.hazelcast.internal.metrics.impl.MetricsCompressor;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -61,10 +60,9 @@ class ManagementCenterTest {
         grid.client().getMap("kv").set(grid.freshKey(), "v");
 
         for (UUID member : members()) {
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(metrics(member))
-                            .containsKeys("cluster.size", "runtime.usedMemory", "map.putCount")
-                            .containsEntry("cluster.size", 3L));
+            await().untilAsserted(() -> assertThat(metrics(member))
+                    .containsKeys("cluster.size", "runtime.usedMemory", "map.putCount")
+                    .containsEntry("cluster.size", 3L));
         }
     }
 

@@ -1,9 +1,10 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.config.IndexType;
@@ -137,7 +138,7 @@ class ManyMapsTest {
                     .jvmOption("-XX:MarkSweepDeadRatio=0")
                     .start());
         }
-        members.forEach(member -> member.awaitReady(Duration.ofMinutes(2)));
+        members.forEach(member -> member.awaitReady(PATIENCE));
         clients.add(HazelcastClient.newHazelcastClient(SharedGrid.clientConfig(folder)
                 .setProperty("hazelcast.client.operation.fail.on.indeterminate.state", "true")));
     }
@@ -181,9 +182,7 @@ class ManyMapsTest {
 
     /** Waits until all entries have expired, and returns what a full collection leaves in the member's heap. */
     private long bytesWithoutEntries() throws IOException {
-        await().pollInterval(Duration.ofSeconds(2))
-                .atMost(Duration.ofMinutes(2))
-                .until(() -> held("entries") == 0);
+        await().pollInterval(Duration.ofSeconds(2)).until(() -> held("entries") == 0);
         // The JVM skips a histogram's collection while native code holds an array, so the test takes the smallest of
         // several.
         long least = Long.MAX_VALUE;

@@ -1,13 +1,12 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -124,10 +123,8 @@ class MetricsTest {
             kv.set(grid.freshKey(), "v");
         }
 
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> assertThat(grid.everywhere("throughline_map_puts_total", "map=\"kv\"") - putsBefore)
-                                .isEqualTo(20));
+        await().untilAsserted(() -> assertThat(grid.everywhere("throughline_map_puts_total", "map=\"kv\"") - putsBefore)
+                .isEqualTo(20));
         assertThat(grid.everywhere("throughline_batch_rows_sum", "shard=") - rowsBefore)
                 .isEqualTo(20);
     }

@@ -1,7 +1,7 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.admin.Inspection;
@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnStandbysTest {
 
     private static final Path PROGRAMS = HandMadeServer.installedPrograms();
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String QUORUM = "SHOW synchronous_standby_names";
     private static final String ACKNOWLEDGING = """
             SELECT string_agg(application_name || ' by ' || slot_name, ', ' ORDER BY application_name)
@@ -96,7 +94,6 @@ class OwnStandbysTest {
     /** Returns the text of the finding, once there is one with these words. */
     private String doctorSays(HandMadeServer server, String words) {
         return await()
-                .atMost(PATIENCE)
                 .until(
                         () -> Inspection.ofServers(new GridConfigReader().read(folder.resolve("grid/throughline.yaml")))
                                 .findings()
@@ -118,8 +115,7 @@ class OwnStandbysTest {
         }
         String before = server.one("SELECT pg_conf_load_time()");
         server.execute("postgres", "SELECT pg_reload_conf()");
-        await().atMost(PATIENCE)
-                .until(() -> !server.one("SELECT pg_conf_load_time()").equals(before));
+        await().until(() -> !server.one("SELECT pg_conf_load_time()").equals(before));
     }
 
     private String login(HandMadeServer server) {
@@ -127,10 +123,9 @@ class OwnStandbysTest {
     }
 
     private void awaitReceiver(String name) {
-        await().atMost(PATIENCE)
-                .until(() -> primary.one("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
-                                + " AND application_name = '" + name + "'")
-                        .equals("1"));
+        await().until(() -> primary.one("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
+                        + " AND application_name = '" + name + "'")
+                .equals("1"));
     }
 
     private void startArchiver() throws IOException {
@@ -177,9 +172,8 @@ class OwnStandbysTest {
                 .containsOnly("4GB");
         assertThat(second.log()).doesNotContain(primary.password());
         primary.execute("postgres", "CREATE EXTENSION pg_stat_statements");
-        await().atMost(PATIENCE)
-                .until(() -> second.one("SELECT to_regclass('pg_stat_statements') IS NOT NULL")
-                        .equals("t"));
+        await().until(() -> second.one("SELECT to_regclass('pg_stat_statements') IS NOT NULL")
+                .equals("t"));
         assertThat(List.of(primary, second))
                 .extracting(server ->
                         server.one("SELECT count(*) FROM pg_stat_statements WHERE query ~ 'password=|SCRAM-SHA'"))
@@ -195,17 +189,15 @@ class OwnStandbysTest {
         assertThat(doctorSays(third, "follows nobody")).contains("port=" + second.port());
         String conninfo = third.one("SHOW primary_conninfo").replace("port=" + primary.port(), "port=" + second.port());
         set(third, "SET primary_conninfo = '" + conninfo + "'");
-        await().atMost(PATIENCE)
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(second.one(ACKNOWLEDGING)).isEqualTo(name(third) + " by " + name(third)));
 
         primary.configure("primary_conninfo = '" + login(second) + "'");
         Account.current().own(Files.createFile(primary.data().resolve("standby.signal")));
         primary.startAgain();
         doctorSays(primary, "its slot " + name(second) + " is left from its time as the primary");
-        await().atMost(PATIENCE)
-                .until(() -> second.one("SELECT count(replay_lsn) FROM pg_stat_replication")
-                        .equals("2"));
+        await().until(() ->
+                second.one("SELECT count(replay_lsn) FROM pg_stat_replication").equals("2"));
         applyWithoutWarning();
         assertThat(primary.one("SELECT count(*) FROM pg_replication_slots WHERE slot_name ~ '^throughline_'"
                         + " AND restart_lsn IS NULL"))
@@ -236,7 +228,7 @@ class OwnStandbysTest {
         awaitReceiver("far");
         Path script = Files.writeString(primary.data().resolveSibling("prepare.sql"), init().output());
         run(primary.password(), "sh", "-c", "psql -X '" + login(primary) + "' -f " + script);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(init().status()).isZero());
+        await().untilAsserted(() -> assertThat(init().status()).isZero());
         assertThat(primary.one(QUORUM)).isEqualTo("ANY 1 (far)");
     }
 
@@ -300,8 +292,7 @@ class OwnStandbysTest {
         standby.configure("port = " + standby.port());
         standby.startAgain();
 
-        await().atMost(PATIENCE)
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(primary.one(ACKNOWLEDGING)).isEqualTo(name(standby) + " by " + name(standby)));
         applyWithoutWarning();
     }

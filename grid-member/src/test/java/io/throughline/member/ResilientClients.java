@@ -1,8 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -131,7 +130,7 @@ final class ResilientClients implements AutoCloseable {
     }
 
     private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO);
+        return await();
     }
 
     private static Object call(Object application, String method, String map, Map<String, String> entries)

@@ -1,8 +1,9 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -200,7 +201,7 @@ class RollingUpgradeTest {
         members.forEach(MemberProcess::kill);
         MemberProcess earlier = folder.member(1).classPath(version020).start();
         members.add(earlier);
-        assertThat(earlier.exitCode()).succeedsWithin(READY_WITHIN).isEqualTo(69);
+        assertThat(earlier.exitCode()).succeedsWithin(PATIENCE).isEqualTo(69);
         assertThat(earlier.log()).content().contains("upgrade this program");
     }
 
@@ -234,7 +235,7 @@ class RollingUpgradeTest {
             await().during(Duration.ofSeconds(2)).until(() -> !put.isDone());
             members.get(2).resume();
 
-            assertThat(put).succeedsWithin(READY_WITHIN);
+            assertThat(put).succeedsWithin(PATIENCE);
             assertThat(beside.sql("shard-1", DATABASE)
                             .count("SELECT count(*) FROM throughline.backup_claim WHERE excused"))
                     .isZero();
@@ -372,7 +373,7 @@ class RollingUpgradeTest {
     }
 
     private void awaitReady() {
-        members.forEach(member -> member.awaitReady(READY_WITHIN));
+        members.forEach(member -> member.awaitReady(PATIENCE));
     }
 
     private void writeAndRead(IMap<String, String> kv) {

@@ -1,9 +1,10 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SecureManagementCenterTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String PASSWORD = UUID.randomUUID().toString();
 
     @TempDir
@@ -97,16 +98,15 @@ class SecureManagementCenterTest {
 
     @Test
     void an_administrator_at_a_listed_address_gets_every_answer_but_runs_no_script() throws Exception {
-        HazelcastInstance console = connect(config(PASSWORD), PATIENCE);
+        HazelcastInstance console = connect(config(PASSWORD), TIMEOUT);
 
         for (ClientMessage request : requests(console)) {
             assertThat(answer(console, request).getMessageType()).isEqualTo(request.getMessageType() + 1);
         }
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(MCGetTimedMemberStateCodec.decodeResponse(
-                                answer(console, MCGetTimedMemberStateCodec.encodeRequest())))
-                        .contains("MCJVM")
-                        .doesNotContain(PASSWORD));
+        await().untilAsserted(() -> assertThat(MCGetTimedMemberStateCodec.decodeResponse(
+                        answer(console, MCGetTimedMemberStateCodec.encodeRequest())))
+                .contains("MCJVM")
+                .doesNotContain(PASSWORD));
         assertThatThrownBy(() -> answer(console, MCRunScriptCodec.encodeRequest("javascript", "1 + 1")))
                 .hasStackTraceContaining("Using ScriptEngine is not allowed");
     }
@@ -115,7 +115,7 @@ class SecureManagementCenterTest {
     void a_monitor_is_denied_every_request() throws IOException {
         ClientConfig config = config(PASSWORD);
         config.getSecurityConfig().setUsernamePasswordIdentityConfig("monitor", PASSWORD);
-        HazelcastInstance console = connect(config, PATIENCE);
+        HazelcastInstance console = connect(config, TIMEOUT);
 
         for (ClientMessage request : requests(console)) {
             assertThatThrownBy(() -> answer(console, request))
@@ -131,22 +131,21 @@ class SecureManagementCenterTest {
 
     @Test
     void an_address_that_leaves_the_list_loses_its_connection_and_stays_out() throws IOException {
-        HazelcastInstance console = connect(config(PASSWORD), PATIENCE);
+        HazelcastInstance console = connect(config(PASSWORD), TIMEOUT);
         try {
             allowPlainClient("127.0.0.2");
 
-            await().atMost(PATIENCE).until(() -> !console.getLifecycleService().isRunning());
+            await().until(() -> !console.getLifecycleService().isRunning());
             assertRefused(config(PASSWORD), "list its address under security.plain-clients");
         } finally {
             allowPlainClient("127.0.0.1");
-            connect(config(PASSWORD), PATIENCE);
+            connect(config(PASSWORD), TIMEOUT);
         }
     }
 
     private void assertRefused(ClientConfig config, String logged) {
         assertThatThrownBy(() -> connect(config, Duration.ZERO)).hasMessageContaining("Unable to connect");
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(member.log()).content().contains(logged));
+        await().untilAsserted(() -> assertThat(member.log()).content().contains(logged));
     }
 
     private static List<ClientMessage> requests(HazelcastInstance console) {

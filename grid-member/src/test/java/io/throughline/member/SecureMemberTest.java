@@ -1,9 +1,10 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.admin.GridUsers;
 import io.throughline.localmembers.MemberProcess;
@@ -55,7 +56,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SecureMemberTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final List<String> PROTECTED = List.of(
             "/",
             "/metrics",
@@ -107,7 +107,7 @@ class SecureMemberTest {
                 .heap("256m")
                 .jvmOption("-XX:TieredStopAtLevel=1")
                 .start();
-        await().atMost(PATIENCE).until(() -> member.state().isPresent());
+        await().until(() -> member.state().isPresent());
         silent = beginHandshake();
         whileStarting =
                 List.of(plain("/health/live"), plain("/health/ready"), plain("/metrics"), as("monitor", "/metrics"));
@@ -118,8 +118,7 @@ class SecureMemberTest {
                 "GRANT USAGE ON SCHEMA kv TO support",
                 "GRANT SELECT ON kv.entries TO support",
                 "INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('a', 0, 'hidden value', now())");
-        await().atMost(PATIENCE)
-                .until(() -> as("support", "/console/where.json?map=kv&key=a").status() == 200);
+        await().until(() -> as("support", "/console/where.json?map=kv&key=a").status() == 200);
     }
 
     @AfterAll
@@ -185,24 +184,23 @@ class SecureMemberTest {
     void the_port_follows_the_mode() throws IOException {
         try {
             writeSettings("prefer");
-            await().atMost(PATIENCE).until(() -> plain("/metrics").status() == 200);
+            await().until(() -> plain("/metrics").status() == 200);
             assertThat(plain("/health/ready").body()).contains("shard-1");
             assertThat(Scrape.of(member.healthUrl()).sum("throughline_security_mode", "prefer"))
                     .isEqualTo(1);
             assertThat(as("shop", "/metrics").status()).isEqualTo(403);
         } finally {
             writeSettings("require");
-            await().atMost(PATIENCE).until(() -> plain("/metrics").status() == 403);
+            await().until(() -> plain("/metrics").status() == 403);
         }
     }
 
     @Test
     void unfinished_handshakes_and_wrong_logins_do_not_keep_a_probe_waiting() throws IOException {
-        await().atMost(PATIENCE)
-                .until(() -> Stream.generate(SecureMemberTest::guess).limit(20).toList().stream()
-                        .map(CompletableFuture::join)
-                        .toList()
-                        .contains(429));
+        await().until(() -> Stream.generate(SecureMemberTest::guess).limit(20).toList().stream()
+                .map(CompletableFuture::join)
+                .toList()
+                .contains(429));
         assertThat(silent.getInputStream().read())
                 .as("the end of a handshake that is overdue")
                 .isEqualTo(-1);
@@ -239,37 +237,35 @@ class SecureMemberTest {
         assertThat(scrape.has("throughline_refusals_total", "ACCESS_DENIED")).isTrue();
         server.stop();
         try {
-            await().atMost(PATIENCE).until(() -> scrape().sum("throughline_grants_age_seconds") > 3);
+            await().until(() -> scrape().sum("throughline_grants_age_seconds") > 3);
             assertThat(ask("https", "/metrics", "Authorization", basic("monitor", "another"))
                             .status())
                     .isEqualTo(503);
         } finally {
             server.startAgain();
-            await().atMost(PATIENCE).until(() -> scrape().sum("throughline_grants_age_seconds") < 2);
+            await().until(() -> scrape().sum("throughline_grants_age_seconds") < 2);
             member.awaitReady(PATIENCE);
         }
     }
 
     @Test
     void doctor_logs_in_and_warns_of_a_renewed_certificate_that_ends_soon() throws Exception {
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(doctor())
-                        .contains(
-                                "shows a member's certificate",
-                                "patches: it has all",
-                                "memory: its heap",
-                                "chain in use is valid")
-                        .doesNotContain("breaks a promise")
-                        .doesNotContainPattern("warning +(?!archive)\\w"));
+        await().untilAsserted(() -> assertThat(doctor())
+                .contains(
+                        "shows a member's certificate",
+                        "patches: it has all",
+                        "memory: its heap",
+                        "chain in use is valid")
+                .doesNotContain("breaks a promise")
+                .doesNotContainPattern("warning +(?!archive)\\w"));
         try {
             issue(Duration.ofDays(10));
             HttpsURLConnection renewed = (HttpsURLConnection) open("https", "/health/live");
             renewed.connect();
             assertThat(renewed.getServerCertificates()[0]).isEqualTo(certificate());
             renewed.disconnect();
-            await().atMost(PATIENCE)
-                    .until(() -> scrape().sum("throughline_certificates_remaining_seconds")
-                            < Duration.ofDays(11).toSeconds());
+            await().until(() -> scrape().sum("throughline_certificates_remaining_seconds")
+                    < Duration.ofDays(11).toSeconds());
             assertThat(doctor(
                             "--user",
                             "monitor",
@@ -323,18 +319,16 @@ class SecureMemberTest {
                 URI.create("https://monitor:" + URLEncoder.encode(passwordOf("monitor"), UTF_8) + "@" + place
                         + "/console/"),
                 key)) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(browser.text("#security")).startsWith("Security: require."));
+            await().untilAsserted(() -> assertThat(browser.text("#security")).startsWith("Security: require."));
             browser.run("location.href = '" + member.healthUrl() + "/console/?plain'");
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(browser.run("location.href")).isEqualTo("https://" + place + "/console/?plain");
                 assertThat(browser.text("#structures")).contains("kv");
             });
             assertThat(browser.complaints()).isEmpty();
             browser.run(
                     "document.querySelector('#where input').value = 'a'; document.querySelector('#where button').click()");
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(browser.text("#place")).contains("may not read map 'kv'"));
+            await().untilAsserted(() -> assertThat(browser.text("#place")).contains("may not read map 'kv'"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.throughline.member;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -114,7 +115,7 @@ public final class SharedGrid implements AutoCloseable {
                     folder.endMigrations(folder.configDirectory());
                 }
             }
-            members.forEach(member -> member.awaitReady(READY_WITHIN));
+            members.forEach(member -> member.awaitReady(PATIENCE));
             return new SharedGrid(folder, shards, members, HazelcastClient.newHazelcastClient(clientConfig(folder)));
         } catch (RuntimeException e) {
             undo(started, e);
@@ -185,7 +186,7 @@ public final class SharedGrid implements AutoCloseable {
             throw new IllegalStateException(member(number) + " still runs");
         }
         members.set(number - 1, launch(number));
-        return member(number).awaitReady(READY_WITHIN);
+        return member(number).awaitReady(PATIENCE);
     }
 
     private MemberProcess launch(int number) {
@@ -274,7 +275,7 @@ public final class SharedGrid implements AutoCloseable {
         if (anyWakes) {
             awaitSettled();
         }
-        members.forEach(member -> member.awaitReady(READY_WITHIN));
+        members.forEach(member -> member.awaitReady(PATIENCE));
     }
 
     private void startWhatEnded() {
@@ -296,7 +297,6 @@ public final class SharedGrid implements AutoCloseable {
      */
     private void awaitSettled() {
         await().during(SETTLED_FOR)
-                .atMost(READY_WITHIN)
                 .ignoreExceptionsInstanceOf(MemberNotReadyException.class)
                 .until(() -> {
                     startWhatEnded();

@@ -1,6 +1,6 @@
 package io.throughline.member;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -101,7 +101,6 @@ public final class SplittableGrid implements AutoCloseable {
             return;
         }
         await().during(SETTLED_FOR)
-                .atMost(READY_WITHIN)
                 .ignoreExceptionsInstanceOf(MemberNotReadyException.class)
                 .until(() -> {
                     startWhatEnded();

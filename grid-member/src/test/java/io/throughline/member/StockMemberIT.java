@@ -1,7 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -94,7 +94,8 @@ class StockMemberIT {
                 assertSayWhatTheyLack(folder);
                 members.forEach(Process::destroy);
                 for (Process member : members) {
-                    assertThat(member.waitFor(60, TimeUnit.SECONDS)).isTrue();
+                    assertThat(member.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                            .isTrue();
                 }
                 for (String shard : List.of("shard-1", "shard-2")) {
                     Sql sql = new Sql(() -> shards.connect(shards.shard(shard).primary()));
@@ -114,20 +115,17 @@ class StockMemberIT {
     private static void assertServe(GridFolder folder, LocalShards shards) {
         HazelcastInstance client = HazelcastClient.newHazelcastClient(client(folder));
         try {
-            await().atMost(Duration.ofSeconds(60))
-                    .ignoreException(SplitBrainProtectionException.class)
+            await().ignoreException(SplitBrainProtectionException.class)
                     .until(() -> client.getMap("kv").get("a") == null);
             client.getMap("kv").set("a", "hello");
             client.getMap("documents").set("a", new HazelcastJsonValue("{\"n\": 1}"));
             client.getMap("kv").evict("a");
             // Partitions still move to the later member, and an attempt whose store runs twice for that ends as
             // unknown.
-            await().atMost(Duration.ofSeconds(60))
-                    .ignoreException(IndeterminateOperationStateException.class)
-                    .untilAsserted(() -> {
-                        Attempt attempt = new Attempt(System.currentTimeMillis() + 30_000, System.nanoTime());
-                        client.getMap("kv").set("attempt", new AttemptEnvelope(attempt, "opened"));
-                    });
+            await().ignoreException(IndeterminateOperationStateException.class).untilAsserted(() -> {
+                Attempt attempt = new Attempt(System.currentTimeMillis() + 30_000, System.nanoTime());
+                client.getMap("kv").set("attempt", new AttemptEnvelope(attempt, "opened"));
+            });
             assertThat(client.getMap("kv").get("attempt")).isEqualTo("opened");
 
             assertThat(client.getMap("kv").get("a")).isEqualTo("hello");

@@ -1,8 +1,8 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -19,7 +19,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -42,8 +41,6 @@ final class TablesOfEachKind {
 
     /** With this many keys, each member owns some. */
     private static final int KEYS = 30;
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final LocalShards shards;
     private final String database;
@@ -82,7 +79,7 @@ final class TablesOfEachKind {
             codes.set(key, text, 1, TimeUnit.HOURS);
             codes.set(KEYS + key, "expires", 1, TimeUnit.SECONDS);
         }
-        await().atMost(PATIENCE).until(codes::size, size -> size == KEYS);
+        await().until(codes::size, size -> size == KEYS);
     }
 
     /** Reads each map from memory, from its rows, and as a whole. */
@@ -103,14 +100,14 @@ final class TablesOfEachKind {
         Set<Long> evicted = ConcurrentHashMap.newKeySet();
         UUID listener =
                 map.addEntryListener((EntryEvictedListener<Long, Object>) event -> evicted.add(event.getKey()), false);
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(map.getAll(changed.keySet())).hasSize(KEYS);
             // The values stay the same, because members also evict a kept entry that differs from its row.
             sql("UPDATE customers SET name = name");
             assertThat(evicted).isEqualTo(changed.keySet());
         });
         sql("UPDATE customers SET name = 'by SQL'");
-        await().atMost(PATIENCE).until(() -> map.getAll(changed.keySet()), changed::equals);
+        await().until(() -> map.getAll(changed.keySet()), changed::equals);
         map.removeEntryListener(listener);
         written.put("customers", changed);
     }

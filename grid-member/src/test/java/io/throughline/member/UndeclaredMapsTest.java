@@ -1,8 +1,9 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,7 +23,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -69,21 +69,18 @@ class UndeclaredMapsTest {
                         .replace("undeclared-maps: refuse", "members: 1")
                         .replace("kv: {", "kv: {initial-load: all, "));
 
-        try (MemberProcess member = folder.member(1).start().awaitReady(Duration.ofMinutes(2))) {
+        try (MemberProcess member = folder.member(1).start().awaitReady(PATIENCE)) {
             HazelcastInstance client = clientOf(folder);
             client.getMap("orders").put("k", "v");
             assertThat(client.getMap("orders").get("k")).isEqualTo("v");
             client.shutdown();
 
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() ->
-                            assertThat(ready(member).findPath("undeclared")).hasToString("[\"orders\"]"));
+            await().untilAsserted(() ->
+                    assertThat(ready(member).findPath("undeclared")).hasToString("[\"orders\"]"));
             assertThat(ready(member).path("ready").asBoolean()).isTrue();
             // What else a member shows that is ready.
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(ready(member).findPath("maps"))
-                            .hasToString(
-                                    "[{\"map\":\"kv\",\"entries\":0,\"percent\":100,\"ended\":true,\"remark\":\"\"}]"));
+            await().untilAsserted(() -> assertThat(ready(member).findPath("maps"))
+                    .hasToString("[{\"map\":\"kv\",\"entries\":0,\"percent\":100,\"ended\":true,\"remark\":\"\"}]"));
             assertThat(Scrape.of(member.healthUrl()).sum("throughline_maps_undeclared"))
                     .isEqualTo(1);
             assertThat(Files.readString(member.log()))

@@ -1,8 +1,10 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.hazelcast.client.HazelcastClient;
@@ -23,8 +25,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +67,7 @@ class UserClassesTest {
         classes = built.forClient();
         built.packForMember(Files.createDirectory(jars).resolve("shop.jar"));
         member = folder.member(1).start();
-        member.awaitReady(Duration.ofMinutes(2));
+        member.awaitReady(PATIENCE);
         client = HazelcastClient.newHazelcastClient(clientConfig());
         kv = client.getMap("kv");
     }
@@ -133,7 +133,7 @@ class UserClassesTest {
         Predicate<String, String> wanted = (Predicate<String, String>) create("predicate");
 
         // A query sees only memory, from which the entries expire on a slow machine.
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             kv.set("selected", "wanted");
             kv.set("other", "unwanted");
             assertThat(kv.keySet(wanted)).containsExactly("selected");
@@ -223,7 +223,7 @@ class UserClassesTest {
         writeConfig(withoutJars);
 
         try (MemberProcess refused = folder.member(2, withoutJars).start()) {
-            assertThat(refused.exitCode().get(2, TimeUnit.MINUTES)).isEqualTo(78);
+            assertThat(resultOf(refused.exitCode())).isEqualTo(78);
             assertThat(refused.log()).content().contains(SHOP, "without-jars/member-jars", "allowed-packages");
         }
     }

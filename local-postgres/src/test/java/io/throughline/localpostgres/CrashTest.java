@@ -1,14 +1,13 @@
 package io.throughline.localpostgres;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -71,8 +70,7 @@ class CrashTest {
             Rows rows = new Rows(shards, "shard-1", "without_a_disk");
             rows.insert(2);
             for (Node node : shard.nodes()) {
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> assertThat(rows.on(node)).as(node.id()).containsExactly(1L, 2L));
             }
         }
@@ -133,8 +131,7 @@ class CrashTest {
             assertThat(rows.on(shard.primary())).isNotEmpty();
             rows.insert(1);
             for (Node node : shard.nodes()) {
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> assertThat(rows.on(node)).as(node.id()).isEqualTo(rows.on(shard.primary())));
             }
         }
@@ -149,12 +146,11 @@ class CrashTest {
             Node frozen = shards.shard("shard-1").standbys().get(0);
             shards.pause(frozen);
             CompletableFuture<Void> insert = CompletableFuture.runAsync(() -> inserted(shards, primary, rows));
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> Sql.one(
-                                    shards,
-                                    primary,
-                                    "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%on_two%'")
-                            .equals("1"));
+            await().until(() -> Sql.one(
+                            shards,
+                            primary,
+                            "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%on_two%'")
+                    .equals("1"));
             assertThat(insert).isNotDone();
             shards.resume(frozen);
             insert.join();
@@ -176,9 +172,9 @@ class CrashTest {
         Random random = new Random(seed);
         long before = ids.toFile().length();
         try (StarterJvm jvm = new StarterJvm(grid, ids, "promote-again-and-again", "")) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> ids.toFile().length() > before);
+            await().until(() -> ids.toFile().length() > before);
             long moment = System.nanoTime() + random.nextInt(1_000) * 1_000_000L;
-            await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).until(() -> System.nanoTime() > moment);
+            await().until(() -> System.nanoTime() > moment);
             jvm.kill();
         }
         if (seed % 2 == 0) {

@@ -1,8 +1,8 @@
 package io.throughline.localpostgres;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.Node.Condition;
 import io.throughline.localpostgres.folder.Tree;
@@ -25,7 +25,6 @@ class FailoverTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailoverTest.class);
     private static final String SHARD = "shard-1";
-    private static final Duration LONG = Duration.ofSeconds(40);
 
     /** A hanging primary is replaced after four seconds, and not seven. */
     private static final WatchConfig SOONER =
@@ -52,8 +51,7 @@ class FailoverTest {
                 assertThat(LocalShards.namesIn(folder)).containsExactly("shard-1", "shard-2", "secrets");
                 assertThat(folder.resolve("state")).content().contains("format = 2");
                 shards.kill(old);
-                await().atMost(LONG)
-                        .until(() -> !shards.shard("secrets").primary().name().equals(old.name()));
+                await().until(() -> !shards.shard("secrets").primary().name().equals(old.name()));
             } finally {
                 shards.remove("secrets");
             }
@@ -70,20 +68,18 @@ class FailoverTest {
         try (FailoverWatch watch = shards.watch(SOONER);
                 Writers writers = new Writers(rows, 8)) {
             assertThat(watch).isNotNull();
-            await().atMost(LONG).until(() -> writers.count() > 1000);
+            await().until(() -> writers.count() > 1000);
             fault.accept(old);
-            await().atMost(LONG)
-                    .until(() -> !shards.shard(SHARD).primary().name().equals(old.name()));
+            await().until(() -> !shards.shard(SHARD).primary().name().equals(old.name()));
             int before = writers.count();
-            await().atMost(LONG).until(() -> writers.count() > before + 1000);
+            await().until(() -> writers.count() > before + 1000);
             awaitComplete(shards);
             Set<Long> acknowledged = writers.acknowledged();
             LOG.info("{} rows, longest pause {} ms", acknowledged.size(), writers.longestPauseMillis());
             for (Node node : shards.shard(SHARD).nodes()) {
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(() -> assertThat(rows.missing(node, acknowledged))
-                                .as(node.id())
-                                .isEmpty());
+                await().untilAsserted(() -> assertThat(rows.missing(node, acknowledged))
+                        .as(node.id())
+                        .isEmpty());
             }
         }
     }
@@ -99,20 +95,18 @@ class FailoverTest {
         String oldTimeline = Sql.one(shards, primary, timeline);
         Set<Long> acknowledged;
         try (Writers writers = new Writers(rows, 2)) {
-            await().atMost(LONG).until(() -> writers.count() > 10);
+            await().until(() -> writers.count() > 10);
             shards.restore(shards.shard(SHARD));
             int before = writers.count();
-            await().atMost(LONG).until(() -> writers.count() > before + 10);
+            await().until(() -> writers.count() > before + 10);
             acknowledged = writers.acknowledged();
         }
         assertThat(Sql.one(shards, primary, timeline)).isGreaterThan(oldTimeline);
         assertThat(Sql.one(shards, primary, "SELECT count(*) FROM notes")).isEqualTo("0");
         awaitComplete(shards);
         for (Node node : shards.shard(SHARD).nodes()) {
-            await().atMost(LONG)
-                    .untilAsserted(() -> assertThat(rows.missing(node, acknowledged))
-                            .as(node.id())
-                            .isEmpty());
+            await().untilAsserted(() ->
+                    assertThat(rows.missing(node, acknowledged)).as(node.id()).isEmpty());
         }
     }
 
@@ -134,8 +128,7 @@ class FailoverTest {
         shards.promote(shards.shard(SHARD));
         assertThat(shards.shard(SHARD).primary().name()).isEqualTo(ahead.name());
         for (Node node : shards.shard(SHARD).nodes()) {
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(rows.on(node)).as(node.id()).hasSize(100));
+            await().untilAsserted(() -> assertThat(rows.on(node)).as(node.id()).hasSize(100));
         }
     }
 
@@ -182,8 +175,7 @@ class FailoverTest {
             shards.kill(first);
             // The label is there once all is copied: what the clone still lacks is the backup's WAL.
             Path label = first.data().resolve("backup_label");
-            await().atMost(LONG)
-                    .pollInterval(Duration.ofMillis(1))
+            await().pollInterval(Duration.ofMillis(1))
                     .until(() -> Files.exists(label)
                             || shards.shard(SHARD).node(first.name()).pid() > 0);
             shards.kill(shards.shard(SHARD).primary());
@@ -191,8 +183,7 @@ class FailoverTest {
             awaitComplete(shards);
             rows.insert(2);
             for (Node node : shards.shard(SHARD).nodes()) {
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(
+                await().untilAsserted(
                                 () -> assertThat(rows.on(node)).as(node.id()).containsExactly(1L, 2L));
             }
         }
@@ -210,13 +201,12 @@ class FailoverTest {
                     .until(() -> shards.shard("shard-2").primary().name().equals(rested.name()));
             shards.start(rested);
             shards.kill(sign);
-            await().atMost(LONG)
-                    .until(() -> shards.shard("shard-2").node(sign.name()).condition() == Condition.RUNNING);
+            await().until(() -> shards.shard("shard-2").node(sign.name()).condition() == Condition.RUNNING);
         }
     }
 
     private static void awaitComplete(LocalShards shards) {
-        await().atMost(LONG).ignoreExceptions().until(() -> {
+        await().ignoreExceptions().until(() -> {
             Shard shard = shards.shard(SHARD);
             return shard.standbys().size() == 2
                     && Sql.one(

@@ -1,8 +1,8 @@
 package io.throughline.localpostgres;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.Node.Condition;
 import java.io.IOException;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -128,19 +127,17 @@ class ShardsTest {
         shards.pause(second);
         CompletableFuture<Boolean> waiting =
                 CompletableFuture.supplyAsync(() -> inserted(shards, shard.primary(), rows, 2));
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> Sql.one(
-                                shards,
-                                shard.primary(),
-                                "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%quorum%'")
-                        .equals("1"));
+        await().until(() -> Sql.one(
+                        shards,
+                        shard.primary(),
+                        "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%quorum%'")
+                .equals("1"));
         assertThat(waiting).isNotDone();
         shards.resume(second);
         assertThat(waiting.get()).isTrue();
         shards.resume(first);
         for (Node node : shard.nodes()) {
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(rows.on(node)).containsExactly(1L, 2L));
+            await().untilAsserted(() -> assertThat(rows.on(node)).containsExactly(1L, 2L));
         }
     }
 
@@ -185,11 +182,10 @@ class ShardsTest {
                 ProcessHandle.of(standby.pid()).orElseThrow().children().toList();
         assertThat(children).isNotEmpty();
         shards.kill(standby);
-        await().atMost(Duration.ofMinutes(1)).until(() -> children.stream().noneMatch(ShardsTest::works));
+        await().until(() -> children.stream().noneMatch(ShardsTest::works));
         rows.insert(1);
         shards.start(standby);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(rows.on(standby)).containsExactly(1L));
+        await().untilAsserted(() -> assertThat(rows.on(standby)).containsExactly(1L));
     }
 
     /** One that is dead but not reaped has no command any more. */
@@ -209,8 +205,7 @@ class ShardsTest {
         assertThat(after.hosts()).isEqualTo(before.hosts());
         rows.insert(2);
         for (Node node : after.nodes()) {
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(rows.on(node)).containsExactly(1L, 2L));
+            await().untilAsserted(() -> assertThat(rows.on(node)).containsExactly(1L, 2L));
         }
     }
 
@@ -219,14 +214,13 @@ class ShardsTest {
         Rows rows = new Rows(shards, "shard-2", "cloning");
         Node standby = shards.shard("shard-2").standbys().get(0);
         try (Writers writers = new Writers(rows, 4)) {
-            await().atMost(Duration.ofMinutes(1)).until(() -> writers.count() > 200);
+            await().until(() -> writers.count() > 200);
             shards.reclone(standby);
             int before = writers.count();
-            await().atMost(Duration.ofMinutes(1)).until(() -> writers.count() > before + 200);
+            await().until(() -> writers.count() > before + 200);
             Set<Long> acknowledged = writers.acknowledged();
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() ->
-                            assertThat(rows.missing(standby, acknowledged)).isEmpty());
+            await().untilAsserted(() ->
+                    assertThat(rows.missing(standby, acknowledged)).isEmpty());
         }
         assertThat(shards.shard("shard-2").standbys()).hasSize(2);
     }

@@ -1,6 +1,7 @@
 package io.throughline.localpostgres;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,8 +14,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A {@link Starter} in a JVM of its own. */
 final class StarterJvm implements AutoCloseable {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final Process jvm;
     private final Path output;
@@ -60,9 +59,7 @@ final class StarterJvm implements AutoCloseable {
 
     /** Returns when the JVM has printed these words. */
     void awaitLine(String words) {
-        await().pollInterval(Duration.ofMillis(10))
-                .atMost(PATIENCE)
-                .until(() -> output().contains(words) || !jvm.isAlive());
+        await().pollInterval(Duration.ofMillis(10)).until(() -> output().contains(words) || !jvm.isAlive());
         if (!output().contains(words)) {
             throw new AssertionError("The JVM ended without saying \"" + words + "\":\n" + output());
         }

@@ -1,7 +1,7 @@
 package io.throughline.torture;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.torture.clients.Answer;
 import io.throughline.torture.clients.RunClock;
@@ -112,7 +112,7 @@ final class CrewTest {
     @Test
     void where_everything_is_answered_nothing_is_named() {
         Crew crew = crew(Duration.ofMinutes(1), new Client(1, true));
-        await().atMost(Duration.ofMinutes(1)).until(() -> recorder.count() > 0);
+        await().until(() -> recorder.count() > 0);
         stop.countDown();
 
         assertThat(crew.end()).isEmpty();

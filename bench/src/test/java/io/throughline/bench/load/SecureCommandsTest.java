@@ -1,7 +1,7 @@
 package io.throughline.bench.load;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.hazelcast.config.Config;
@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -299,10 +298,8 @@ final class SecureCommandsTest {
     void status_shows_each_mode_and_the_end_of_the_certificates() throws IOException {
         for (String mode : List.of("accept", "prefer", "require")) {
             replace(directory.throughlineYaml(), "mode: \\w+", "mode: " + mode);
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(
-                                    run("status" + byDir, ExitCode.DONE).out())
-                            .contains("security: " + mode));
+            await().untilAsserted(() ->
+                    assertThat(run("status" + byDir, ExitCode.DONE).out()).contains("security: " + mode));
             run("remove kv b" + byDir, ExitCode.DONE);
             run("remove kv b" + byDir + as("reader"), ExitCode.REFUSED);
         }

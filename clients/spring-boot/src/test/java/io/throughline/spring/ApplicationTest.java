@@ -1,8 +1,8 @@
 package io.throughline.spring;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -13,7 +13,6 @@ import io.throughline.spring.Prices.Country;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
@@ -67,9 +66,8 @@ class ApplicationTest {
             ResilientMap<String> near = each.getBean(ResilientGrid.class).map("near");
             IMap<String, String> plain = each.getBean(HazelcastInstance.class).getMap("near");
 
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> near.get("absent").value() == null
-                            && plain.getLocalMapStats().getNearCacheStats().getHits() > 0);
+            await().until(() -> near.get("absent").value() == null
+                    && plain.getLocalMapStats().getNearCacheStats().getHits() > 0);
         }
     }
 
@@ -252,10 +250,8 @@ class ApplicationTest {
 
             assertThat(prices.word("last")).isEqualTo("a last");
             assertThat(calls()).isZero();
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(health(application))
-                            .startsWith("UP ")
-                            .contains("members=0", "no member answers"));
+            await().untilAsserted(() ->
+                    assertThat(health(application)).startsWith("UP ").contains("members=0", "no member answers"));
 
             HazelcastInstance client = application.getBean(HazelcastInstance.class);
             application.close();

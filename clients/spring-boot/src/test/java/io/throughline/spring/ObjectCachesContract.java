@@ -1,8 +1,9 @@
 package io.throughline.spring;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -10,7 +11,6 @@ import io.throughline.client.ResilientGrid;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
-import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Objects;
@@ -149,8 +149,7 @@ abstract class ObjectCachesContract {
         Route route = new Route("Kiel", "Jena");
         trips.departure(route, 3).join();
         // Spring may complete the future before it has stored the result.
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> cache("trips-departures").get(List.of(route, 3L)) != null);
+        await().until(() -> cache("trips-departures").get(List.of(route, 3L)) != null);
 
         assertThat(trips.departure(route, 3).join()).isEqualTo(Trips.NIGHT);
         assertThat(trips.calls()).isOne();
@@ -184,7 +183,7 @@ abstract class ObjectCachesContract {
         map.put(otherType, "a text");
         map.put(outdated, new Outdated());
         assertThat(cache("trips-found").retrieve(outdated))
-                .succeedsWithin(Duration.ofMinutes(1))
+                .succeedsWithin(PATIENCE)
                 .isNull();
 
         for (Route route : List.of(otherType, outdated, otherType, outdated)) {

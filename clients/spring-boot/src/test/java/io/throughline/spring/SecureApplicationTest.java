@@ -1,8 +1,8 @@
 package io.throughline.spring;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.admin.users.UserRight;
 import io.throughline.client.ResilientGrid;
@@ -11,7 +11,6 @@ import io.throughline.spring.ApplicationTest.ClientApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -68,7 +67,7 @@ class SecureApplicationTest {
             assertThatThrownBy(cache::clear).hasMessageContainingAll("[REFUSED ACCESS_DENIED]", "TRUNCATE");
 
             grid.addUser("shop", PASSWORD, UserRight.on(Right.CLEAR, "codes-*"));
-            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(cache::clear);
+            await().ignoreExceptions().untilAsserted(cache::clear);
             assertThat(cache.get("key")).isNull();
         }
         assertThat(grid.member()

@@ -1,5 +1,7 @@
 package io.throughline.libraries;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
@@ -16,7 +18,6 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import net.javacrumbs.shedlock.provider.hazelcast4.HazelcastLockProvider;
@@ -99,7 +100,7 @@ final class ClientOfProcess implements Deployment {
                 .port(port)
                 .jvmOption("-XX:TieredStopAtLevel=1")
                 .start();
-        member.awaitReady(Duration.ofMinutes(2));
+        member.awaitReady(PATIENCE);
         ClientConfig config = new ClientConfig().setClusterName("throughline");
         config.getNetworkConfig()
                 .addAddress(member.address())

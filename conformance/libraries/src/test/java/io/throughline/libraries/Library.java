@@ -1,11 +1,7 @@
 package io.throughline.libraries;
 
-import java.time.Duration;
-
 /** An application's use of one library. The application restarts with its cluster, so {@link #afterRestart} runs on a new object. */
 interface Library {
-
-    Duration PATIENCE = Duration.ofMinutes(1);
 
     void firstUse() throws Exception;
 

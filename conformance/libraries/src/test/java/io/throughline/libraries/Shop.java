@@ -1,12 +1,11 @@
 package io.throughline.libraries;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -97,8 +96,7 @@ record Shop(Path folder) {
         builder.environment().put("SPRING_DATASOURCE_PASSWORD", site.server().password());
         Run run = new Run(builder.start(), log);
         try {
-            await().atMost(Duration.ofMinutes(3))
-                    .until(() -> !run.process().isAlive() || run.output().contains(FACT + "end"));
+            await().until(() -> !run.process().isAlive() || run.output().contains(FACT + "end"));
         } catch (RuntimeException late) {
             run.close();
             throw new AssertionError(run.output(), late);

@@ -1,7 +1,7 @@
 package io.throughline.libraries;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.spring.cache.HazelcastCacheManager;
@@ -54,7 +54,7 @@ final class SpringCache implements Library {
 
     @Override
     public void afterRestart(boolean stored) {
-        await().atMost(PATIENCE).until(() -> rates.get("EUR") == null);
+        await().until(() -> rates.get("EUR") == null);
         assertThat(greetings.get("evicted")).isNull();
         assertThat(greetings.get(ARGUMENTS, Greeting.class)).isEqualTo(stored ? HELLO : null);
 

@@ -1,7 +1,7 @@
 package io.throughline.libraries;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import java.net.URI;
@@ -94,7 +94,7 @@ final class SpringSessions<S extends Session> implements Library {
     }
 
     private void expectEvents(String... expected) {
-        await().atMost(PATIENCE).until(() -> events, seen -> seen.size() >= expected.length);
+        await().until(() -> events, seen -> seen.size() >= expected.length);
         assertThat(events).containsExactlyInAnyOrder(expected);
         events.clear();
     }

@@ -1,9 +1,9 @@
 package io.throughline.libraries;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -27,7 +27,6 @@ import io.throughline.mapstore.Throughline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,9 +99,8 @@ class SqlAndJetIT {
         ports.forEach(port -> members.add(Throughline.newHazelcastInstance(config(port, settings))));
         member = members.get(0);
         assertThat(member.getCluster().getMembers()).hasSize(2);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> members.stream().allMatch(SqlAndJetIT::hasItsPartitions)
-                        && member.getPartitionService().isClusterSafe());
+        await().until(() -> members.stream().allMatch(SqlAndJetIT::hasItsPartitions)
+                && member.getPartitionService().isClusterSafe());
         // With this label, evictAll drops only the copies of a plain map.
         client = HazelcastClient.newHazelcastClient(clientConfig().addLabel("throughline-memory"));
     }

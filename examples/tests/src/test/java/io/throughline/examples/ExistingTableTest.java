@@ -1,7 +1,7 @@
 package io.throughline.examples;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.example.shop.Shop;
@@ -12,7 +12,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -65,11 +64,10 @@ class ExistingTableTest {
                 .isEqualTo("3");
         // A session may keep its statistics to itself until it ends.
         run("./grid down");
-        await().atMost(Duration.ofMinutes(2))
-                .until(() -> server.one(
-                                "shop",
-                                "SELECT idx_scan >= 2 FROM pg_stat_user_indexes WHERE indexrelname = 'customers_email_key'")
-                        .equals("t"));
+        await().until(() -> server.one(
+                        "shop",
+                        "SELECT idx_scan >= 2 FROM pg_stat_user_indexes WHERE indexrelname = 'customers_email_key'")
+                .equals("t"));
 
         follow(readme.substring(cleanUp));
 

@@ -1,7 +1,7 @@
 package io.throughline.examples;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.Hazelcast;
 import io.throughline.examples.boot.NotesApplication;
@@ -13,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,9 +79,8 @@ class NotesApplicationTest {
         application.close();
 
         assertThat(Hazelcast.getAllHazelcastInstances()).isEmpty();
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(grid.client().getCluster().getMembers()).hasSize(3));
+        await().untilAsserted(() ->
+                assertThat(grid.client().getCluster().getMembers()).hasSize(3));
     }
 
     private HttpResponse<String> get(String path) throws IOException, InterruptedException {

@@ -1,7 +1,8 @@
 package io.throughline.examples;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.examples.plain.PlainApplication;
 import io.throughline.localmembers.JavaCommand;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,19 +40,17 @@ class PlainApplicationTest {
             assertThat(grid.client().getMap("kv").get(key)).isEqualTo("from the application");
             assertThat(grid.sqlOf(key).one("SELECT value FROM kv.entries WHERE key = ?", key))
                     .isEqualTo("from the application");
-            await().atMost(Duration.ofSeconds(20))
-                    .untilAsserted(() ->
-                            assertThat(grid.client().getCluster().getMembers()).hasSize(4));
+            await().untilAsserted(() ->
+                    assertThat(grid.client().getCluster().getMembers()).hasSize(4));
         } finally {
-            boolean ended = application.waitFor(30, TimeUnit.SECONDS);
+            boolean ended = application.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             application.destroyForcibly();
             assertThat(ended).as("its input has ended, so it ends").isTrue();
         }
 
         assertThat(application.exitValue()).isZero();
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() ->
-                        assertThat(grid.client().getCluster().getMembers()).hasSize(3));
+        await().untilAsserted(() ->
+                assertThat(grid.client().getCluster().getMembers()).hasSize(3));
         assertThat(Files.readString(LOG)).doesNotContain("ERROR");
     }
 

@@ -1,6 +1,6 @@
 package io.throughline.examples;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import io.throughline.localpostgres.internal.PortClaims;
 import io.throughline.member.config.HazelcastYaml;

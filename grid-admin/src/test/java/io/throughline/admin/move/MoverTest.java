@@ -3,9 +3,10 @@ package io.throughline.admin.move;
 import static io.throughline.admin.move.MovingGrid.ONE;
 import static io.throughline.admin.move.MovingGrid.TWO;
 import static io.throughline.admin.move.MovingGrid.at;
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -22,10 +23,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +41,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class MoverTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String KV = "kv.entries";
 
     private MovingGrid grid;
@@ -191,11 +189,10 @@ class MoverTest {
                 "AFTER INSERT ON throughline.next_routes",
                 "WHILE NOT EXISTS (SELECT FROM throughline.intercepted_map WHERE map = 'go') LOOP PERFORM pg_sleep(0.05); END LOOP");
         CompletableFuture<?> move = drainInBackground(MoveOptions.DEFAULT);
-        await().atMost(PATIENCE)
-                .until(() -> !database.query(
-                                receiver,
-                                "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()")
-                        .isEmpty());
+        await().until(() -> !database.query(
+                        receiver,
+                        "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()")
+                .isEmpty());
         write(source, grid.insert("meanwhile"));
         database.execute(receiver, "INSERT INTO throughline.intercepted_map VALUES ('go')");
         move.join();
@@ -211,7 +208,7 @@ class MoverTest {
                 execute(open, "BEGIN; " + grid.insert("open"));
                 begun.complete(true);
             }));
-            begun.get(1, TimeUnit.MINUTES);
+            resultOf(begun);
             execute(open, """
                     SET statement_timeout = '1min';
                     DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) LOOP PERFORM pg_sleep(0.005); END LOOP; END $$;
@@ -406,7 +403,7 @@ class MoverTest {
             grid.drain(source);
             execute(scan, "COMMIT");
             assertThat(ValueWatchers.noneOn(scan, KV)).isTrue();
-            await().atMost(PATIENCE).until(() -> guard.choose(scan, tables) instanceof QuickGuard);
+            await().until(() -> guard.choose(scan, tables) instanceof QuickGuard);
 
             trap(source, "BEFORE INSERT ON kv.entries FOR EACH ROW", "NULL");
             assertThat(database.query(source, "SELECT " + guard.allows(tables))).containsExactly("f");

@@ -2,8 +2,8 @@ package io.throughline.admin.move;
 
 import static io.throughline.admin.move.MovingGrid.ONE;
 import static io.throughline.admin.move.MovingGrid.TWO;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.throughline.admin.Inspection;
@@ -17,7 +17,6 @@ import io.throughline.mapstore.internal.Finding;
 import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -78,7 +77,7 @@ class UnusualSettingsTest {
         ShardConnections sessions = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "a test");
         for (HostAndPort host : config.shards().get(0).hosts()) {
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 try (Connection session = sessions.host(host).getConnection()) {
                     UnusualSettings.assertSetUp(session);
                 }

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.SecureDatabase.passwordOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
@@ -30,7 +30,6 @@ import io.throughline.mapstore.internal.Administrator;
 import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.mapstore.internal.MemberSecurity.Login;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +46,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("soak")
 class ChangingShardsTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final List<String> TEXT_MAPS = List.of("kv", "wrapped", "kept", "timed", "sessions", "orders-eu");
     private static final String SETTINGS = """
             members: 1
@@ -90,8 +88,7 @@ class ChangingShardsTest {
                 useAllMaps(client, null, "first");
                 Throughline member = Throughline.of(grid.member(0)).orElseThrow();
                 ShardChanges changes = addSecondShard(database, member.config());
-                await().atMost(PATIENCE)
-                        .until(() -> member.config().shardNames().contains("shard-2"));
+                await().until(() -> member.config().shardNames().contains("shard-2"));
 
                 client.getMap("objects").set("ada", new Customer("Ada", 1));
                 awaitOnSecond(database, "SELECT type_name FROM throughline.compact_schema", Customer.class.getName());
@@ -155,20 +152,19 @@ class ChangingShardsTest {
     }
 
     private static void awaitOnSecond(GridDatabase database, String query, String row) {
-        await().atMost(PATIENCE).until(() -> database.query("shard-2", query), List.of(row)::equals);
+        await().until(() -> database.query("shard-2", query), List.of(row)::equals);
     }
 
     private static void awaitLogin(EmbeddedGrid grid, String user, Login outcome) {
         MemberSecurity security = MemberSecurity.of(grid.member(0)).orElseThrow();
-        await().atMost(PATIENCE)
-                .until(
+        await().until(
                         () -> security.logIn(user, passwordOf(user), InetAddress.getLoopbackAddress())
                                 .join(),
                         outcome::equals);
     }
 
     private static void awaitNothingOfFirstShard(EmbeddedGrid grid, Set<Thread> ofOtherTests) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !ofOtherTests.contains(thread))
                     .noneMatch(thread -> thread.getName().contains("shard-1"));

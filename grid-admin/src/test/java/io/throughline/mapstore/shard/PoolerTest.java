@@ -1,9 +1,9 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.admin.GridUsers;
@@ -32,7 +32,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -210,9 +209,7 @@ class PoolerTest {
                 assertThat(failure).hasMessageContaining("[UNKNOWN ");
             }
             pooler.reload("pool_mode = session");
-            await().atMost(Duration.ofMinutes(1))
-                    .ignoreExceptions()
-                    .untilAsserted(() -> grid.map("kv").set("again", "v"));
+            await().ignoreExceptions().untilAsserted(() -> grid.map("kv").set("again", "v"));
             assertThat(grid.row("again")).isEqualTo("v");
         }
     }
@@ -233,8 +230,7 @@ class PoolerTest {
                         "durability: provider\nwrite: {timeout: 60s}")) {
             grid.map("kv").set("key", "before");
             String value = "SELECT (SELECT value FROM kv.entries WHERE key = 'key')";
-            await().atMost(Duration.ofMinutes(1))
-                    .ignoreExceptions()
+            await().ignoreExceptions()
                     .until(() -> standby.one(grid.database(), value).equals("before"));
             String url = "jdbc:postgresql://" + second.address() + "/" + grid.database();
             DriverManager.getConnection(url, "throughline", primary.password()).close();

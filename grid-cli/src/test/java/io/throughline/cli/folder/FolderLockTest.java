@@ -1,5 +1,6 @@
 package io.throughline.cli.folder;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +40,7 @@ class FolderLockTest {
                         JavaCommand.of(List.of(), List.of(), Other.class, List.of(directory.toString())))
                 .inheritIO()
                 .start();
-        assertThat(other.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(other.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         return other.exitValue() == Other.HELD;
     }
 

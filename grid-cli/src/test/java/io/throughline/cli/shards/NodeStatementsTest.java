@@ -1,7 +1,7 @@
 package io.throughline.cli.shards;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.handmade.HandMadeServer;
@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +22,7 @@ class NodeStatementsTest {
         try (HandMadeServer first = HandMadeServer.start(programs, "wal_keep_size = 64MB");
                 HandMadeServer second = first.standby("second");
                 HandMadeServer third = first.standby("")) {
-            await().atMost(Duration.ofMinutes(1))
-                    .until(
+            await().until(
                             () -> first.one("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"),
                             "2"::equals);
             first.stop();
@@ -32,8 +30,7 @@ class NodeStatementsTest {
             third.configure("primary_conninfo = 'host=127.0.0.1 port=" + second.port() + " user=postgres password="
                     + second.password() + "'");
             third.one("SELECT pg_reload_conf()");
-            await().atMost(Duration.ofMinutes(1))
-                    .until(
+            await().until(
                             () -> third.one("SELECT count(*) FROM pg_stat_wal_receiver WHERE received_tli = 2"),
                             "1"::equals);
 

@@ -1,12 +1,11 @@
 package io.throughline.cli.terminal;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class ProgressLineTest {
@@ -17,7 +16,7 @@ class ProgressLineTest {
     @Test
     void on_a_terminal_it_draws_over_itself_and_leaves_nothing_behind() {
         ProgressLine line = new ProgressLine(out, true);
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             line.update(50, 100, 1_234);
             return bytes.size() > 0;
         });

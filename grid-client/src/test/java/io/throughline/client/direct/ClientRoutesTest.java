@@ -1,7 +1,7 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.RefusedException;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class ClientRoutesTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SOURCE = "shard-1";
     private static final String RECEIVER = "shard-2";
 
@@ -72,8 +72,8 @@ class ClientRoutesTest {
         StepwiseMove move = StepwiseMove.ofAll(database, SOURCE, RECEIVER).decide();
         List<String> copy = database.query(SOURCE, "SELECT entries FROM kv.entries");
 
-        var replaced = CompletableFuture.supplyAsync(() -> replace.run(attempt, new Sending(PATIENCE)));
-        await().atMost(PATIENCE).until(() -> replaced.isDone() || client.waitingWrites(RECEIVER) == 1);
+        var replaced = CompletableFuture.supplyAsync(() -> replace.run(attempt, new Sending(TIMEOUT)));
+        await().until(() -> replaced.isDone() || client.waitingWrites(RECEIVER) == 1);
         assertThat(replaced).isNotDone();
         move.publish();
 
@@ -85,8 +85,8 @@ class ClientRoutesTest {
     @Test
     void a_shard_answers_no_read_of_a_partition_that_it_does_not_serve() throws SQLException {
         String absent = keyOn(SOURCE);
-        await().atMost(PATIENCE).until(() -> {
-            assertThat(read(key, 5, PATIENCE)).isEqualTo("old");
+        await().until(() -> {
+            assertThat(read(key, 5, TIMEOUT)).isEqualTo("old");
             return meters.get("throughline.client.standby.loads")
                             .tag("shard", SOURCE)
                             .counter()
@@ -105,7 +105,7 @@ class ClientRoutesTest {
     void the_wait_for_a_switch_is_no_locked_row_and_a_stored_copy_is_not_repeated() throws Exception {
         DirectOperation put = kv.put(key, "first");
         SentAttempt ofFastClock = put.attempt(Duration.ofSeconds(30));
-        put.run(ofFastClock, new Sending(PATIENCE));
+        put.run(ofFastClock, new Sending(TIMEOUT));
 
         StepwiseMove.ofAll(database, SOURCE, RECEIVER)
                 .decide(() -> awaitFailure(
@@ -113,8 +113,8 @@ class ClientRoutesTest {
                 .publish();
         run(kv.put(key, "second"));
 
-        assertThat(put.run(ofFastClock, new Sending(PATIENCE)).applied()).isTrue();
-        assertThat(read(key, 1, PATIENCE)).isEqualTo("second");
+        assertThat(put.run(ofFastClock, new Sending(TIMEOUT)).applied()).isTrue();
+        assertThat(read(key, 1, TIMEOUT)).isEqualTo("second");
     }
 
     @Test
@@ -133,8 +133,8 @@ class ClientRoutesTest {
         }
         StepwiseMove.ofAll(database, SOURCE, RECEIVER).decide().publish();
 
-        assertThat(put.run(attempt, new Sending(PATIENCE)).applied()).isTrue();
-        assertThat(read(key, 1, PATIENCE)).isEqualTo("old");
+        assertThat(put.run(attempt, new Sending(TIMEOUT)).applied()).isTrue();
+        assertThat(read(key, 1, TIMEOUT)).isEqualTo("old");
     }
 
     @Test
@@ -146,8 +146,8 @@ class ClientRoutesTest {
                 .forEach(shard ->
                         database.execute(shard, "CREATE TABLE throughline.earlier AS TABLE throughline.routes"));
         StepwiseMove.ofAll(database, SOURCE, RECEIVER).decide();
-        var found = CompletableFuture.supplyAsync(() -> read(key, 1, PATIENCE));
-        await().atMost(PATIENCE).until(() -> kv.read(key).shard(), RECEIVER::equals);
+        var found = CompletableFuture.supplyAsync(() -> read(key, 1, TIMEOUT));
+        await().until(() -> kv.read(key).shard(), RECEIVER::equals);
 
         database.execute(SOURCE, "UPDATE kv.entries SET value = 'stayed'; " + undo);
         assertThat(found.get()).isEqualTo("stayed");
@@ -156,7 +156,7 @@ class ClientRoutesTest {
         StepwiseMove.ofAll(database, SOURCE, RECEIVER).decide().publish();
         adopt(RECEIVER, RECEIVER, StepwiseMove.placementOn(database, SOURCE).with(third()));
         run(kv.put(key, "moved"));
-        await().atMost(PATIENCE).until(() -> client.shards().contains("shard-3"));
+        await().until(() -> client.shards().contains("shard-3"));
         // In one transaction, the client could reconnect before the old routes are back.
         database.execute(RECEIVER, undo);
         database.execute(RECEIVER, "SELECT pg_terminate_backend(pid, 60000)" + SESSIONS);
@@ -173,16 +173,15 @@ class ClientRoutesTest {
         adopt(SOURCE, SOURCE, moved);
         adopt(RECEIVER, "shard-3", moved.without(SOURCE));
 
-        await().atMost(PATIENCE).until(client::shards, List.of("shard-3")::equals);
+        await().until(client::shards, List.of("shard-3")::equals);
 
         run(kv.put(key, "new"));
         assertThat(database.query(RECEIVER, "SELECT value FROM kv.entries")).containsExactly("new");
-        await().atMost(PATIENCE).until(() -> database.query(SOURCE, "SELECT pid" + SESSIONS), List::isEmpty);
-        await().atMost(PATIENCE)
-                .until(() -> meters.find("throughline.client.standby.loads")
-                        .tag("shard", SOURCE)
-                        .meters()
-                        .isEmpty());
+        await().until(() -> database.query(SOURCE, "SELECT pid" + SESSIONS), List::isEmpty);
+        await().until(() -> meters.find("throughline.client.standby.loads")
+                .tag("shard", SOURCE)
+                .meters()
+                .isEmpty());
     }
 
     /** Returns a new shard on the receiver's servers. */
@@ -199,7 +198,7 @@ class ClientRoutesTest {
 
     /** The call must never succeed. On a busy machine, its time may end before it has met the cause. */
     private static void awaitFailure(Runnable call, String cause) {
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             try {
                 call.run();
             } catch (RefusedException | CompletionException failure) {
@@ -217,7 +216,7 @@ class ClientRoutesTest {
     }
 
     private static void run(DirectOperation operation) {
-        assertThat(operation.run(null, new Sending(PATIENCE)).applied()).isTrue();
+        assertThat(operation.run(null, new Sending(TIMEOUT)).applied()).isTrue();
     }
 
     /** Five reads that wait together go to a standby. */

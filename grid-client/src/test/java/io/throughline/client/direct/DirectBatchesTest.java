@@ -1,8 +1,8 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -371,7 +371,7 @@ class DirectBatchesTest {
                         "UPDATE kv.entries SET value = 'later', attempts = '{1,1,2,1,3,1,4,1}' WHERE " + among(keys));
                 held.get(0).deliver();
 
-                await().atMost(LONG).until(held.get(0)::answered);
+                await().until(held.get(0)::answered);
                 assertThat(keys).map(this::valueOf).containsOnly("later");
             }
         }

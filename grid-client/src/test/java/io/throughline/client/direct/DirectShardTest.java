@@ -1,8 +1,8 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.Node;
@@ -285,9 +285,8 @@ class DirectShardTest {
         standbys.forEach(database.shards()::pause);
         try {
             CompletableFuture<DirectOutcome> first = CompletableFuture.supplyAsync(() -> put("paused", "first"));
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> !database.query(SHARD, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
-                            .isEmpty());
+            await().until(() -> !database.query(SHARD, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
+                    .isEmpty());
             DirectWrite write = write(Kind.PUT, "kv", "paused", "second", null);
             CompletableFuture<DirectOutcome> second =
                     CompletableFuture.supplyAsync(() -> run(write, null, new Sending(Duration.ofSeconds(9))));
@@ -309,8 +308,7 @@ class DirectShardTest {
         standbys.forEach(database.shards()::pause);
         try {
             CompletableFuture<DirectOutcome> late = CompletableFuture.supplyAsync(() -> put("cancelled", "after"));
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> database.query(SHARD, """
+            await().until(() -> database.query(SHARD, """
                             SELECT pg_cancel_backend(pid) FROM pg_stat_activity
                             WHERE application_name = 'throughline resilient client' AND wait_event = 'SyncRep'
                             """).contains("t"));
@@ -348,7 +346,7 @@ class DirectShardTest {
         // Out of the memory of the last four operations, so that the deadline alone is left to refuse the copy.
         database.execute(SHARD, "UPDATE kv.entries SET attempts = '{1,1,2,1,3,1,4,1}' WHERE key = 'late'");
         held.deliver();
-        await().atMost(Duration.ofMinutes(1)).until(held::answered);
+        await().until(held::answered);
         assertThat(row("value", "late")).isEqualTo("plain put of B");
     }
 

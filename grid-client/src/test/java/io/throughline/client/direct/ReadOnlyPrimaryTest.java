@@ -1,9 +1,9 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.query.Predicates;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @Tag("soak")
 class ReadOnlyPrimaryTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String SETTINGS = "durability: single\nwhole-map-calls: stored\nread: {timeout: 1m}\n";
 
     @Test
@@ -99,12 +99,12 @@ class ReadOnlyPrimaryTest {
 
     private static @Nullable Object read(DirectMap map) {
         QueuedTurns turns = new QueuedTurns();
-        var found = requireNonNull(map.read("key").start(new Sending(PATIENCE), turns));
+        var found = requireNonNull(map.read("key").start(new Sending(TIMEOUT), turns));
         turns.run();
         return found.join().value();
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(assertion);
+        await().ignoreExceptions().untilAsserted(assertion);
     }
 }

@@ -1,8 +1,8 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.Node;
@@ -85,7 +85,7 @@ class TableReadsTest {
     }
 
     private void awaitAnswerOfStandby() {
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().until(() -> {
             double before = count("loads");
             values("a", "b", "a", "b", "a");
             return count("loads") > before;

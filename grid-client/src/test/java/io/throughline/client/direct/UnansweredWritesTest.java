@@ -1,10 +1,10 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.Shop.SHARD;
 import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class UnansweredWritesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
     private GridDatabase database;
     private String maps;
@@ -97,7 +97,7 @@ class UnansweredWritesTest {
     }
 
     private static void run(DirectOperation operation, @Nullable SentAttempt attempt) {
-        assertThat(operation.run(attempt, new Sending(PATIENCE))).isEqualTo(DirectOutcome.APPLIED);
+        assertThat(operation.run(attempt, new Sending(TIMEOUT))).isEqualTo(DirectOutcome.APPLIED);
     }
 
     private FaultProxy proxy() throws IOException {
@@ -130,14 +130,14 @@ class UnansweredWritesTest {
                 DirectGrid client = clientBehind(proxy, map, 4)) {
             Held held = proxy.holdFrom("throughline.may_write");
             var abandoned = startImpatiently(put(client, map, key, "open"));
-            await().atMost(PATIENCE).until(held::hasBytes);
+            await().until(held::hasBytes);
             proxy.refuseNew(true);
             held.closeClients();
             assertThatThrownBy(abandoned::join).hasCauseInstanceOf(UnknownOutcomeException.class);
 
             member(map).set(key, state("paid"));
             held.deliver();
-            await().atMost(PATIENCE).until(held::answered);
+            await().until(held::answered);
         }
         assertThat(row(map, key)).containsExactly("paid");
     }
@@ -169,8 +169,7 @@ class UnansweredWritesTest {
                     .hasCauseInstanceOf(UnknownOutcomeException.class);
 
             delete = CompletableFuture.runAsync(() -> member(map).delete(key));
-            await().atMost(PATIENCE)
-                    .pollInterval(Duration.ofMillis(10))
+            await().pollInterval(Duration.ofMillis(10))
                     .until(() -> !database.query(SHARD, """
                     SELECT pid FROM pg_stat_activity JOIN pg_locks USING (pid)
                     WHERE datname = current_database() AND wait_event IN ('advisory', 'SyncRep')
@@ -220,11 +219,9 @@ class UnansweredWritesTest {
     }
 
     private void awaitReceipts() {
-        await().atMost(PATIENCE)
-                .until(() -> database.query(
-                                SHARD,
-                                "SELECT throughline.taken_attempts('{}', " + (System.currentTimeMillis() - 500) + ")")
-                        .contains("{}"));
+        await().until(() -> database.query(
+                        SHARD, "SELECT throughline.taken_attempts('{}', " + (System.currentTimeMillis() - 500) + ")")
+                .contains("{}"));
     }
 
     @ParameterizedTest
@@ -234,8 +231,8 @@ class UnansweredWritesTest {
         String key = freshKey(map);
         DirectOperation taken = put(shards, map, key, "taken");
         DirectOperation stuck = put(shards, map, key, "stuck");
-        SentAttempt ofTaken = taken.attempt(PATIENCE);
-        SentAttempt ofStuck = stuck.attempt(PATIENCE);
+        SentAttempt ofTaken = taken.attempt(TIMEOUT);
+        SentAttempt ofStuck = stuck.attempt(TIMEOUT);
         send(map, key, ofTaken, "taken");
         putFiveTimes(map, key);
 
@@ -257,7 +254,7 @@ class UnansweredWritesTest {
         awaitReceipts();
         String key = freshKey("orders");
         DirectOperation put = put(shards, "orders", key, "doubtful");
-        SentAttempt attempt = put.attempt(PATIENCE);
+        SentAttempt attempt = put.attempt(TIMEOUT);
         putFiveTimes("orders", key);
         database.execute(SHARD, gap);
         awaitReceipts();
@@ -272,9 +269,8 @@ class UnansweredWritesTest {
                 INSERT INTO throughline.receipt SELECT extract(epoch FROM now()) * 1000 - age, ARRAY[age]
                 FROM unnest('{1, 58000}'::bigint[]) AS age""");
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(database.query(
-                                SHARD, "SELECT ids[1] FROM throughline.receipt WHERE ids[1] IN (1, 58000)"))
-                        .containsExactly("1"));
+        await().untilAsserted(() -> assertThat(
+                        database.query(SHARD, "SELECT ids[1] FROM throughline.receipt WHERE ids[1] IN (1, 58000)"))
+                .containsExactly("1"));
     }
 }

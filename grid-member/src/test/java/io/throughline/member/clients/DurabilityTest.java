@@ -1,5 +1,6 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -67,7 +68,7 @@ class DurabilityTest {
             rows.assertRow("kv", key, "one standby is enough");
 
             grid.shards().resume(standbys.get(0));
-            put.get(10, TimeUnit.SECONDS);
+            resultOf(put);
             rows.assertRow("kv", key, "needs one of them");
         } finally {
             standbys.forEach(grid.shards()::resume);

@@ -1,8 +1,7 @@
 package io.throughline.member.clients;
 
-import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
@@ -25,7 +24,7 @@ final class Memory {
 
     /** Fails if a query that began after the entry's end still finds it. A slow machine only makes the queries later. */
     static void awaitGone(IMap<String, ?> map, String key, long endNanos) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).until(() -> {
+        await().pollInterval(Duration.ofMillis(50)).until(() -> {
             boolean ended = System.nanoTime() - endNanos > 0;
             boolean held = holds(map, key);
             assertThat(ended && held).as("%s is in memory after its end", key).isFalse();

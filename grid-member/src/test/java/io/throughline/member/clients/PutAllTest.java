@@ -1,8 +1,8 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.core.HazelcastInstance;
@@ -10,7 +10,6 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.map.listener.EntryUpdatedListener;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +69,7 @@ class PutAllTest {
                 (EntryUpdatedListener<String, Object>) event -> olds.add(event.getOldValue()), true);
         try {
             assertRowsShareCommits(kv);
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(olds).hasSize(KEYS).containsOnly("old"));
+            await().untilAsserted(() -> assertThat(olds).hasSize(KEYS).containsOnly("old"));
         } finally {
             kv.removeEntryListener(listener);
         }

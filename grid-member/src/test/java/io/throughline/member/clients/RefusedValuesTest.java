@@ -1,8 +1,8 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
@@ -10,7 +10,6 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.query.Predicates;
 import io.throughline.member.SharedGrid;
 import java.text.ChoiceFormat;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.HashMap;
@@ -185,8 +184,7 @@ class RefusedValuesTest {
                 .filter(other -> rows.partition(other) != rows.partition(key))
                 .toList();
         // the client has its error as soon as one partition refuses, while the others still store
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(rows.values("kv", entries.keySet()).keySet())
                                 .as("what has another partition than the refused key")
                                 .containsAll(elsewhere));

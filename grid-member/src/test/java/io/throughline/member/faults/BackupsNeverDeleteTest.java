@@ -1,7 +1,8 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.core.HazelcastInstance;
@@ -9,7 +10,6 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -82,20 +82,18 @@ class BackupsNeverDeleteTest {
                     case REMOVE_ALL -> throughTheAwake.removeAll(Predicates.in("__key", keys.toArray(new String[0])));
                 }
             });
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> rowsOf(keys, "before").isEmpty());
+            await().until(() -> rowsOf(keys, "before").isEmpty());
             puts = keys.stream()
                     .map(key -> kv.setAsync(key, "after").toCompletableFuture())
                     .toList();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> rowsOf(keys, "after").size() == keys.size());
+            await().until(() -> rowsOf(keys, "after").size() == keys.size());
         } finally {
             backup.resume();
         }
-        removed.get(60, TimeUnit.SECONDS);
+        resultOf(removed);
         awake.shutdown();
         for (CompletableFuture<Void> put : puts) {
-            put.get(60, TimeUnit.SECONDS);
+            resultOf(put);
         }
         assertThat(rowsOf(keys, "after")).hasSameElementsAs(keys);
     }
@@ -136,7 +134,7 @@ class BackupsNeverDeleteTest {
             }
             done.set(true);
             for (Future<?> thread : stretching) {
-                thread.get(30, TimeUnit.SECONDS);
+                resultOf(thread);
             }
         } finally {
             others.shutdownNow();

@@ -1,16 +1,16 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.member.LargeRows.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.member.LargeRows;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -128,7 +128,7 @@ class FullHeapTest {
         try {
             puts = sick.stream().collect(Collectors.toMap(key -> key, key -> succeeds(kv.setAsync(key, VALUE))));
             for (String key : healthy) {
-                kv.setAsync(key, VALUE).toCompletableFuture().get(30, TimeUnit.SECONDS);
+                resultOf(kv.setAsync(key, VALUE).toCompletableFuture());
             }
             assertThat(errors).isNotEmpty();
         } finally {
@@ -160,7 +160,7 @@ class FullHeapTest {
             locked.forEach(kv::evict);
         }
 
-        await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> kv.get(keys.get(299)) != null);
+        await().ignoreExceptions().until(() -> kv.get(keys.get(299)) != null);
     }
 
     private CompletableFuture<Boolean> succeeds(CompletionStage<?> call) {

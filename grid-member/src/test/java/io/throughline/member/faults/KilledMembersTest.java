@@ -1,8 +1,8 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
@@ -56,21 +56,19 @@ class KilledMembersTest {
         try (HeldKey first = HeldKey.of(grid, gathering);
                 HeldKey second = HeldKey.of(grid, held)) {
             kv.setAsync(gathering, "of the dead");
-            await().atMost(Duration.ofMinutes(1)).until(() -> backendsThatWait() == 1);
+            await().until(() -> backendsThatWait() == 1);
             kv.setAsync(held, "of the dead");
             kv.setAsync(key, "of the dead");
             // After 100 ms, the hanging lane passes both to other threads. One that is on its way there would miss the
             // next batch.
-            await().atMost(Duration.ofMinutes(1)).during(Duration.ofMillis(500)).until(() -> storesThatWait() == 2);
+            await().during(Duration.ofMillis(500)).until(() -> storesThatWait() == 2);
             first.letGo();
-            await().atMost(Duration.ofMinutes(1)).until(() -> row(gathering).equals("of the dead"));
-            await().atMost(Duration.ofMinutes(1)).until(() -> storesThatWait() == 0 && backendsThatWait() == 1);
+            await().until(() -> row(gathering).equals("of the dead"));
+            await().until(() -> storesThatWait() == 0 && backendsThatWait() == 1);
             grid.member(1).kill();
-            successors = CompletableFuture.runAsync(() -> await().atMost(Duration.ofSeconds(60))
-                    .ignoreExceptions()
-                    .untilAsserted(() -> kv.set(key, "successor's")));
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> backendsThatWait() > 1 || row(key).equals("successor's"));
+            successors = CompletableFuture.runAsync(
+                    () -> await().ignoreExceptions().untilAsserted(() -> kv.set(key, "successor's")));
+            await().until(() -> backendsThatWait() > 1 || row(key).equals("successor's"));
             second.letGo();
         }
         successors.join();
@@ -119,7 +117,7 @@ class KilledMembersTest {
         grid.restore();
         assertThat(first.exitCode()).isCompletedWithValue(128 + 9);
         assertThat(grid.member(1).address()).isEqualTo(address);
-        await().atMost(Duration.ofSeconds(20)).ignoreExceptions().untilAsserted(() -> {
+        await().ignoreExceptions().untilAsserted(() -> {
             assertThat(kv.get(key)).isEqualTo("kept");
             kv.set(key, "written again");
         });
@@ -161,9 +159,8 @@ class KilledMembersTest {
 
         grid.member(1).kill();
         grid.member(2).kill();
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThatThrownBy(() -> kv.get(keys.get(0)))
-                        .isInstanceOf(SplitBrainProtectionException.class));
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> kv.get(keys.get(0))).isInstanceOf(SplitBrainProtectionException.class));
         grid.restore();
 
         assertThat(keys).allSatisfy(key -> assertThat(kv.get(key)).isEqualTo("v"));

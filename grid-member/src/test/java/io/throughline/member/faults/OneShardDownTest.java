@@ -1,5 +1,6 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -67,7 +68,7 @@ class OneShardDownTest {
             grid.shards().resume(node);
         }
         for (CompletableFuture<Void> put : waiting) {
-            put.get(30, TimeUnit.SECONDS);
+            resultOf(put);
         }
         for (String key : sick) {
             assertThat(grid.sqlOf(key).one("SELECT value FROM kv.entries WHERE key = ?", key))

@@ -1,10 +1,10 @@
 package io.throughline.member.faults;
 
-import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,8 +44,6 @@ class SplitNetworkTest {
     /** Silence as above, and five heartbeats for the oldest member to hear from both. */
     private static final Duration CUT_RESOLVED_WITHIN = Duration.ofSeconds(45);
 
-    private static final Duration HEALED_WITHIN = Duration.ofSeconds(60);
-
     private SplittableGrid grid;
     private SplitClients clients;
     private final Map<Integer, Long> refusedSince = new HashMap<>();
@@ -64,7 +61,7 @@ class SplitNetworkTest {
     @BeforeEach
     void begin() {
         clients = new SplitClients(grid);
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertAllServed(1, 2, 3));
+        await().untilAsserted(() -> assertAllServed(1, 2, 3));
     }
 
     @AfterEach
@@ -81,7 +78,7 @@ class SplitNetworkTest {
         awaitRefused(3);
         await().atMost(DROPPED_WITHIN.multipliedBy(2)).untilAsserted(() -> assertMoreServed(1, 2));
         // Its shards are in reach, and one of them says so: no need for the network to heal.
-        assertThat(grid.member(3).exitCode().get(30, TimeUnit.SECONDS)).isEqualTo(ExitCode.FENCED.status());
+        assertThat(resultOf(grid.member(3).exitCode())).isEqualTo(ExitCode.FENCED.status());
         assertServedNothingSince(3);
         grid.heal();
         grid.restore();
@@ -108,11 +105,10 @@ class SplitNetworkTest {
         }
         grid.heal();
         // All but one merge, or all where two have merged before.
-        await().atMost(HEALED_WITHIN)
-                .until(() -> grid.members().stream()
-                                .filter(member -> member.exitCode().isDone())
-                                .count()
-                        >= 2);
+        await().until(() -> grid.members().stream()
+                        .filter(member -> member.exitCode().isDone())
+                        .count()
+                >= 2);
         grid.restore();
 
         assertNothingLost();
@@ -148,7 +144,7 @@ class SplitNetworkTest {
         IMap<String, String> kv = clients.mapOf(member);
         String key = clients.keyOwnedBy(grid.member(member).address());
         long due = System.nanoTime() + REFUSED_WITHIN.toNanos();
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             boolean overdue = System.nanoTime() - due > 0;
             Throwable failure = catchThrowable(() -> kv.get(key));
             assertThat(overdue && failure == null)
@@ -183,7 +179,7 @@ class SplitNetworkTest {
     }
 
     private void assertNothingLost() throws InterruptedException {
-        await().atMost(HEALED_WITHIN).untilAsserted(() -> assertMoreServed(1, 2, 3));
+        await().untilAsserted(() -> assertMoreServed(1, 2, 3));
         clients.stop();
         History history = clients.history();
         for (String key : SplitClients.keys()) {

@@ -1,8 +1,9 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -14,7 +15,6 @@ import io.throughline.member.process.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class StalledApplicationTest {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
-
     private final SharedGrid grid;
 
     StalledApplicationTest(SharedGrid grid) {
@@ -48,17 +46,18 @@ class StalledApplicationTest {
         ProcessIdentity identity = ProcessIdentity.of(application.toHandle());
         HazelcastInstance client = grid.newClient();
         try {
-            await().atMost(SOON).until(() -> Files.exists(says));
+            await().until(() -> Files.exists(says));
             List<String> keys = Files.readAllLines(says);
             IMap<String, String> kv = client.getMap("kv");
 
             identity.pause();
-            await().atMost(SOON).until(() -> client.getCluster().getMembers().size() == 3);
+            await().until(() -> client.getCluster().getMembers().size() == 3);
             Map<String, String> newest = keys.stream().collect(toMap(key -> key, key -> "newest"));
-            await().atMost(SOON).ignoreExceptions().untilAsserted(() -> kv.putAll(newest));
+            await().ignoreExceptions().untilAsserted(() -> kv.putAll(newest));
             identity.resume();
 
-            assertThat(application.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(application.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(application.exitValue()).isEqualTo(ExitCode.FENCED.status());
             assertThat(says).content().startsWith(WritingApplication.ENDED).contains("others have taken its place");
             assertThat(keys).isNotEmpty().allSatisfy(key -> {

@@ -1,8 +1,9 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -156,7 +157,7 @@ class StalledBackupTest {
         owner.terminate();
         frozen.resume();
 
-        assertThat(owner.exitCode()).succeedsWithin(Duration.ofMinutes(2));
+        assertThat(owner.exitCode()).succeedsWithin(PATIENCE);
         assertServedByTheOthers(rows);
     }
 

@@ -1,7 +1,8 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -97,7 +98,7 @@ class StalledMemberTest {
     private static void assertRefusedOrRight(CompletableFuture<String> read) {
         String value;
         try {
-            value = read.get(60, TimeUnit.SECONDS);
+            value = resultOf(read);
         } catch (ExecutionException refusedOrEnded) {
             return;
         } catch (InterruptedException | TimeoutException e) {
@@ -125,7 +126,7 @@ class StalledMemberTest {
     private void assertServed(IMap<String, String> kv) {
         for (int i = 0; i < 20; i++) {
             String key = grid.freshKey();
-            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> kv.set(key, "served"));
+            await().ignoreExceptions().untilAsserted(() -> kv.set(key, "served"));
             assertThat(kv.get(key)).isEqualTo("served");
         }
     }

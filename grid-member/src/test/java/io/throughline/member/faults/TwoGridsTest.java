@@ -1,5 +1,6 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -10,7 +11,6 @@ import io.throughline.member.process.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,7 +39,7 @@ class TwoGridsTest {
                 .heap("256m")
                 .jvmOption("-XX:TieredStopAtLevel=1")
                 .start()) {
-            assertThat(stranger.exitCode().get(60, TimeUnit.SECONDS)).isEqualTo(ExitCode.START_REFUSED.status());
+            assertThat(resultOf(stranger.exitCode())).isEqualTo(ExitCode.START_REFUSED.status());
             assertThat(Files.readString(stranger.log())).contains("another grid writes to");
         }
         IMap<String, String> kv = grid.client().getMap("kv");

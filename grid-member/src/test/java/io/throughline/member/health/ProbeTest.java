@@ -1,7 +1,7 @@
 package io.throughline.member.health;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ class ProbeTest {
         };
         try (probe) {
             probe.start();
-            await().atMost(Duration.ofMinutes(1)).until(() -> asked.getCount() == 0);
+            await().until(() -> asked.getCount() == 0);
             pass(Duration.ofSeconds(3));
 
             assertThat(only(probe)).returns(false, Check::ok).returns(3000L, Check::ageMillis);

@@ -1,6 +1,6 @@
 package io.throughline.localpostgres.handmade;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import io.throughline.localpostgres.Progress;
 import io.throughline.localpostgres.TemporaryFolder;
@@ -21,7 +21,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -114,9 +113,8 @@ public final class HandMadeServer implements AutoCloseable {
                 "primary_conninfo = 'host=127.0.0.1 port=" + port + " user=postgres password=" + password
                         + (name.isEmpty() ? "" : " application_name=" + name) + "'");
         standby.startAgain();
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> standby.one("SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")
-                        .equals("1"));
+        await().until(() -> standby.one("SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")
+                .equals("1"));
         return standby;
     }
 

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.batch;
 
 import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
@@ -113,7 +113,7 @@ class BatchWriterTest {
             // The writer meets a cluster that is none, and tries again until the write has ended.
             CompletableFuture<?> tries = CompletableFuture.supplyAsync(
                     () -> writer(answering).apply(List.of(write)), task -> new Thread(task).start());
-            await().atMost(LONG).untilAsserted(() -> assertThat(closed).hasPositiveValue());
+            await().untilAsserted(() -> assertThat(closed).hasPositiveValue());
             write.succeed();
             tries.join();
         }

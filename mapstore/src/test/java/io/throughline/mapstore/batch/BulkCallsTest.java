@@ -1,14 +1,13 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,12 +26,12 @@ class BulkCallsTest {
                 IntStream.range(0, 100).boxed().collect(Collectors.toMap(number -> "key-" + number, number -> "value"));
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
             IMap<String, String> kv = grid.kv();
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 long before = statements(grid, "throughline.batch.rows");
                 kv.putAll(entries);
                 assertThat(statements(grid, "throughline.batch.rows") - before).isEqualTo(SHARDS);
             });
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 kv.evictAll();
                 long before = statements(grid, "throughline.load.keys");
                 assertThat(kv.getAll(entries.keySet())).isEqualTo(entries);

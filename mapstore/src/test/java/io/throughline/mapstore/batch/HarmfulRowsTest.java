@@ -1,9 +1,9 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
@@ -153,7 +153,7 @@ class HarmfulRowsTest {
                 .get("throughline.queue.waiting")
                 .tags("shard", Shop.SHARD, "lane", "locked")
                 .gauge();
-        await().atMost(Duration.ofMinutes(1)).until(() -> waiting.value() == writes);
+        await().until(() -> waiting.value() == writes);
     }
 
     private static String deed(int number) {
@@ -284,7 +284,7 @@ class HarmfulRowsTest {
             }
             user.rollback();
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> harmful.stream().allMatch(CompletableFuture::isDone));
+        await().until(() -> harmful.stream().allMatch(CompletableFuture::isDone));
         System.out.printf(
                 "Beside %d puts with %s = %s, the slowest other put took %d ms.%n",
                 count, column, deed, slowest / 1_000_000);

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.RefusedException;
@@ -113,7 +113,7 @@ class LaneTest {
     void a_lane_is_slow_while_a_batch_takes_long_and_takes_together_only_what_fits_the_next() {
         assertThat(lane.isSlow()).isFalse();
         offer("long");
-        await().atMost(Duration.ofMinutes(1)).until(lane::isSlow);
+        await().until(lane::isSlow);
         List<PendingWrite> six = IntStream.range(0, 6)
                 .mapToObj(key -> put("key " + key, Duration.ofMinutes(1)))
                 .toList();
@@ -124,7 +124,7 @@ class LaneTest {
         assertThat(lane.waiting()).isEqualTo(6);
         firstBatchMayEnd.countDown();
         six.forEach(Pending::await);
-        await().atMost(Duration.ofMinutes(1)).until(() -> !lane.isSlow());
+        await().until(() -> !lane.isSlow());
     }
 
     @Test
@@ -141,7 +141,7 @@ class LaneTest {
         firstBatchMayEnd.countDown();
         heapIsFull.set(true);
         assertThat(lane.begin(() -> {}, false, () -> false)).isTrue();
-        await().atMost(Duration.ofMinutes(1)).until(() -> !heapIsFull.get());
+        await().until(() -> !heapIsFull.get());
         offer("other").await();
     }
 
@@ -199,7 +199,7 @@ class LaneTest {
         }
         assertThat(lane.offer(put("one too many", Duration.ofSeconds(1)))).isFalse();
         firstBatchMayEnd.countDown();
-        await().atMost(Duration.ofMinutes(1)).until(() -> lane.offer(put("again", Duration.ofSeconds(1))));
+        await().until(() -> lane.offer(put("again", Duration.ofSeconds(1))));
     }
 
     @Test
@@ -213,7 +213,7 @@ class LaneTest {
         PendingWrite patient = oneOfMany("patient", Duration.ofSeconds(30));
         Thread caller = new Thread(() -> lane.offer(patient));
         caller.start();
-        await().atMost(Duration.ofMinutes(1)).until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+        await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
         offer("lone");
         assertThat(lane.waiting()).isEqualTo(51);
 

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -153,10 +153,10 @@ class LockedRowTest {
         entries.put(held, "new");
         CompletableFuture<Void> putAll = kv.putAllAsync(entries).toCompletableFuture();
         String written = "SELECT count(*) FROM kv.entries WHERE value = 'new' AND key LIKE '" + held + "-other-%'";
-        await().atMost(Duration.ofMinutes(1)).until(() -> query(written).equals("40"));
+        await().until(() -> query(written).equals("40"));
         assertThat(putAll).isNotDone();
         psql.rollback();
-        putAll.get(20, TimeUnit.SECONDS);
+        resultOf(putAll);
         assertThat(kv.getAll(entries.keySet())).isEqualTo(entries);
     }
 
@@ -220,7 +220,7 @@ class LockedRowTest {
         assertThat(puts.subList(0, 100)).noneMatch(CompletableFuture::isDone);
         psql.rollback();
         for (CompletableFuture<Duration> put : puts) {
-            put.get(20, TimeUnit.SECONDS);
+            resultOf(put);
         }
     }
 
@@ -293,7 +293,7 @@ class LockedRowTest {
         assertThat(held).noneMatch(CompletableFuture::isDone);
         psql.rollback();
         for (CompletableFuture<String> get : held) {
-            assertThat(get.get(20, TimeUnit.SECONDS)).isNull();
+            assertThat(resultOf(get)).isNull();
         }
     }
 

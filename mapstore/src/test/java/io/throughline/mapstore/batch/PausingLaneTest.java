@@ -1,7 +1,7 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.config.GridMapConfig;
 import io.throughline.mapstore.config.ValueFormat;
@@ -88,7 +88,7 @@ class PausingLaneTest {
 
     private static void awaitLongCommit() {
         long begin = System.nanoTime();
-        await().atMost(Duration.ofMinutes(1)).until(() -> System.nanoTime() - begin > Pacer.LONGEST_PAUSE_NANOS);
+        await().until(() -> System.nanoTime() - begin > Pacer.LONGEST_PAUSE_NANOS);
     }
 
     private PendingWrite offer(String key) {

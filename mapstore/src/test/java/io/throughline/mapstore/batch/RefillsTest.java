@@ -1,8 +1,9 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Counter;
 import io.throughline.localpostgres.Node;
@@ -21,7 +22,6 @@ import io.throughline.mapstore.table.open.Tables;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -105,7 +105,7 @@ class RefillsTest {
     }
 
     private void awaitAnswerOfStandby() {
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().until(() -> {
             double before = count("throughline.standby.loads");
             load(key);
             return count("throughline.standby.loads") > before;
@@ -122,7 +122,7 @@ class RefillsTest {
 
     @Test
     void the_rows_come_from_the_standbys_and_the_primary_reads_none() {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             String now = database.query(SHARD, "SELECT clock_timestamp()").get(0);
             keys.forEach(each -> assertThat(load(each)).isEqualTo("first"));
             assertThat(standbys())
@@ -225,9 +225,8 @@ class RefillsTest {
         try (Connection primary = database.connect(SHARD);
                 Connection standby = database.connect(standbys().get(0))) {
             PrimaryPosition position = requireNonNull(PrimaryPosition.of(primary));
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() ->
-                            KV.execute(standby, position, stamp, rowKeys(), 100).fresh());
+            await().until(() ->
+                    KV.execute(standby, position, stamp, rowKeys(), 100).fresh());
             PrimaryPosition promoted = new PrimaryPosition(position.log(), position.timeline() + 1, position.oldest());
             assertThat(KV.execute(standby, promoted, stamp, rowKeys(), 100).fresh())
                     .isFalse();
@@ -242,9 +241,8 @@ class RefillsTest {
             PrimaryPosition before = requireNonNull(PrimaryPosition.of(primary));
             database.execute(
                     SHARD, "INSERT INTO throughline.writer (member, fenced) VALUES ('" + fenced.member() + "', true)");
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> KV.execute(standby, requireNonNull(PrimaryPosition.of(primary)), stamp, rowKeys(), 100)
-                            .fresh());
+            await().until(() -> KV.execute(standby, requireNonNull(PrimaryPosition.of(primary)), stamp, rowKeys(), 100)
+                    .fresh());
             assertThat(KV.execute(standby, before, fenced, rowKeys(), 100)
                             .rows()
                             .valid(fenced))
@@ -283,7 +281,7 @@ class RefillsTest {
         }
         ended.set(true);
         for (CompletableFuture<Void> client : clients) {
-            client.get(1, TimeUnit.MINUTES);
+            resultOf(client);
         }
         assertThat(count("throughline.standby.loads")).isGreaterThan(before);
     }

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.RefusedException;
 import io.throughline.mapstore.ThroughlineException;
@@ -128,13 +128,11 @@ class StackedStoresTest {
         assertThat(threadsOfStores).as("begun before the lane gathers").containsOnlyKeys("first");
         assertThat(lane.waiting()).isEqualTo(20);
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(batches).hasSize(2));
+        await().untilAsserted(() -> assertThat(batches).hasSize(2));
         assertThat(batches.get(1)).isEqualTo(keys);
         assertThat(ended).as("acknowledged before their commit").doesNotContainAnyElementsOf(keys);
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).containsAll(keys));
+        await().untilAsserted(() -> assertThat(ended).containsAll(keys));
         assertThat(keys).allSatisfy(this::isBegunByTheLane);
         assertThat(heights).containsExactly(20);
         assertThat(lane.waiting()).isZero();
@@ -147,15 +145,12 @@ class StackedStoresTest {
     @Test
     void a_lone_store_is_begun_by_the_lane_and_waits_for_no_other_thread() {
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("first"));
+        await().untilAsserted(() -> assertThat(ended).contains("first"));
         beginLater(List.of("lone"), LONG);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(batches).hasSize(2));
+        await().untilAsserted(() -> assertThat(batches).hasSize(2));
         assertThat(ended).doesNotContain("lone");
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("lone"));
+        await().untilAsserted(() -> assertThat(ended).contains("lone"));
         isBegunByTheLane("lone");
     }
 
@@ -164,8 +159,7 @@ class StackedStoresTest {
         List<String> keys = keys(150);
         beginLater(keys, LONG);
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).containsAll(keys));
+        await().untilAsserted(() -> assertThat(ended).containsAll(keys));
         assertThat(heights).containsExactly(100, 50);
         assertThat(batches).extracting(List::size).containsExactly(1, 100, 50);
     }
@@ -190,7 +184,7 @@ class StackedStoresTest {
         keys(5).forEach(name -> beginWithRows(name, 30));
         mayEnd.release(1_000);
 
-        await().atMost(LONG).until(() -> ended.containsAll(keys(5)));
+        await().until(() -> ended.containsAll(keys(5)));
         assertThat(batches).extracting(List::size).containsExactly(1, 90, 60);
     }
 
@@ -201,7 +195,7 @@ class StackedStoresTest {
         beginWithRows("next", 2);
         mayEnd.release(1_000);
 
-        await().atMost(LONG).until(() -> ended.containsAll(List.of("large", "next")));
+        await().until(() -> ended.containsAll(List.of("large", "next")));
         assertThat(batches).extracting(List::size).containsExactly(1, 100, 20, 2);
         isBegunByTheLane("next");
     }
@@ -214,8 +208,7 @@ class StackedStoresTest {
         lane.checkProgress();
         assertThat(threadsOfStores).as("the lane may be about to begin them").containsOnlyKeys("first");
         lane.checkProgress();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).containsAll(keys));
+        await().untilAsserted(() -> assertThat(ended).containsAll(keys));
         assertThat(failures)
                 .containsOnlyKeys(keys)
                 .allSatisfy((key, failure) -> assertThat(failure).isInstanceOf(RefusedException.class));
@@ -229,8 +222,7 @@ class StackedStoresTest {
                 .isTrue();
         assertThat(lane.begin(() -> store("last", LONG), false, () -> false)).isTrue();
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("k0", "k1", "nothing to write", "last"));
+        await().untilAsserted(() -> assertThat(ended).contains("k0", "k1", "nothing to write", "last"));
         assertThat(batches.get(1)).containsExactly("k0", "k1", "last");
     }
 
@@ -243,8 +235,7 @@ class StackedStoresTest {
         beginLater(keys(2), LONG);
         onItsWay.set(true);
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("k0", "k1", "moving"));
+        await().untilAsserted(() -> assertThat(ended).contains("k0", "k1", "moving"));
         assertThat(keys(2)).allSatisfy(this::isBegunByTheLane);
         assertThat(threadsOfStores.get("moving")).isNotSameAs(threadsOfStores.get("k0"));
     }
@@ -255,8 +246,7 @@ class StackedStoresTest {
         beginLater(keys(20), LONG);
         weight = (int) (LaneQueue.BATCH_BYTES / 8);
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).containsAll(keys(20)));
+        await().untilAsserted(() -> assertThat(ended).containsAll(keys(20)));
         assertThat(batches).extracting(List::size).startsWith(1, 8);
         assertThat(heights)
                 .startsWith(8)
@@ -275,8 +265,7 @@ class StackedStoresTest {
                 .isTrue();
         assertThat(lane.begin(() -> store("last", LONG), false, () -> false)).isTrue();
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("k0", "k1", "last"));
+        await().untilAsserted(() -> assertThat(ended).contains("k0", "k1", "last"));
         assertThat(failures).isEmpty();
     }
 
@@ -303,8 +292,7 @@ class StackedStoresTest {
         assertThat(lane.begin(() -> Thread.currentThread().interrupt(), false, () -> false))
                 .isTrue();
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(interrupted).containsEntry("around", false));
+        await().untilAsserted(() -> assertThat(interrupted).containsEntry("around", false));
         assertThat(failures).isEmpty();
     }
 
@@ -317,8 +305,7 @@ class StackedStoresTest {
         lane.checkProgress();
         assertThat(lane.waiting()).isEqualTo(3);
         mayEnd.release(1_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("k0", "k1", "k2"));
+        await().untilAsserted(() -> assertThat(ended).contains("k0", "k1", "k2"));
     }
 
     /** Its thread is the lane's: whoever came later would wait with it, and so gets a thread. */
@@ -327,18 +314,15 @@ class StackedStoresTest {
         onTheirWay.add("k1");
         beginLater(keys(2), LONG);
         mayEnd.release(1_000_000);
-        await().atMost(Duration.ofMinutes(1)).until(() -> !lane.begin(() -> {}, false, () -> false));
+        await().until(() -> !lane.begin(() -> {}, false, () -> false));
         threads.execute(() -> store("another", LONG));
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("another"));
+        await().untilAsserted(() -> assertThat(ended).contains("another"));
         assertThat(ended).doesNotContain("k1");
         onTheirWay.clear();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("k0", "k1"));
+        await().untilAsserted(() -> assertThat(ended).contains("k0", "k1"));
         assertThat(failures).isEmpty();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(lane.begin(() -> ended.add("as before"), false, () -> false))
-                        .isTrue());
+        await().untilAsserted(() -> assertThat(lane.begin(() -> ended.add("as before"), false, () -> false))
+                .isTrue());
     }
 
     @Test
@@ -347,8 +331,7 @@ class StackedStoresTest {
         beginLater(List.of("k0"), Duration.ofMillis(300));
         beginLater(List.of("k1"), LONG);
         mayEnd.release(1_000_000);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("k0", "k1"));
+        await().untilAsserted(() -> assertThat(ended).contains("k0", "k1"));
         assertThat(failures).containsOnlyKeys("k0");
     }
 
@@ -356,30 +339,25 @@ class StackedStoresTest {
     @Test
     void what_hangs_is_cut_off_when_a_store_that_the_lane_has_begun_has_no_time_left() {
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("first"));
+        await().untilAsserted(() -> assertThat(ended).contains("first"));
         assertThat(lane.begin(() -> store("patient", LONG), false, () -> false)).isTrue();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(batches).hasSize(2));
+        await().untilAsserted(() -> assertThat(batches).hasSize(2));
         lane.checkProgress();
         assertThat(cutOffs).as("none is overdue").hasValue(0);
         // Its time must not be over before it is in a batch.
         assertThat(lane.begin(() -> store("overdue", Duration.ofSeconds(1)), false, () -> false))
                 .isTrue();
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(batches).contains(List.of("overdue")));
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> assertThat(batches).contains(List.of("overdue")));
+        await().untilAsserted(() -> {
             lane.checkProgress();
             assertThat(cutOffs).hasPositiveValue();
         });
         mayEnd.release();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).contains("overdue"));
+        await().untilAsserted(() -> assertThat(ended).contains("overdue"));
         int before = cutOffs.get();
         threads.execute(() -> store("later", LONG));
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(batches).contains(List.of("later")));
+        await().untilAsserted(() -> assertThat(batches).contains(List.of("later")));
         lane.checkProgress();
         assertThat(cutOffs).as("of what has time").hasValue(before);
     }
@@ -392,8 +370,7 @@ class StackedStoresTest {
             String key = "n" + i;
             assertThat(lane.begin(() -> store(key, LONG), false, () -> false)).isTrue();
         }
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(ended).hasSize(count + 1));
+        await().untilAsserted(() -> assertThat(ended).hasSize(count + 1));
         assertThat(failures).isEmpty();
         assertThat(lane.waiting()).isZero();
     }

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.map.IMap;
@@ -14,7 +14,6 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,15 +46,14 @@ class ViolationTest {
             double before;
             try (HeldRow held = HeldRow.of(database, Shop.SHARD, gate)) {
                 grid.kv().setAsync(gate, "holds the lane");
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> !shop.query(
-                                        "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'")
-                                .isEmpty());
+                await().until(() -> !shop.query(
+                                "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'")
+                        .isEmpty());
                 for (String key : grid.keysOn(grid.member(0), "shard-1", "user-", ROWS)) {
                     puts.add(users.setAsync(key, Shop.json("{'age':" + puts.size() + "}"))
                             .toCompletableFuture());
                 }
-                await().atMost(Duration.ofMinutes(1)).until(() -> waiting.value() == ROWS);
+                await().until(() -> waiting.value() == ROWS);
                 before = retries.count();
                 held.letGo();
             }

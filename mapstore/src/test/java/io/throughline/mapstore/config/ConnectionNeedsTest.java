@@ -1,7 +1,7 @@
 package io.throughline.mapstore.config;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.client.direct.DirectGrid;
@@ -70,7 +70,7 @@ class ConnectionNeedsTest {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> yaml + settings);
                 DirectGrid client = DirectGrid.open(config, new SimpleMeterRegistry())) {
             // The numbers must last, so that a pool that is still growing does not pass.
-            await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(2)).untilAsserted(() -> {
+            await().during(Duration.ofSeconds(2)).untilAsserted(() -> {
                 callAtOnce(() -> grid.kv().size());
                 callAtOnce(() -> writeAndRead(client.map("kv", String.class)));
                 for (Shard shard : database.shards().shards()) {

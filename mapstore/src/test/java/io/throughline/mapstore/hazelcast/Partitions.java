@@ -1,6 +1,7 @@
 package io.throughline.mapstore.hazelcast;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -14,7 +15,6 @@ import com.hazelcast.spi.impl.operationservice.Operation;
 import com.hazelcast.spi.impl.operationservice.OperationAccessor;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -66,12 +66,9 @@ public final class Partitions {
 
     /** Waits until so many operations have arrived for a key's partition, and are in its queue or wait for a lock. */
     public static void awaitOperations(HazelcastInstance owner, String key, int count) {
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> count
-                        == onPartitionThread(
-                                owner,
-                                key,
-                                store -> store.getOffloadedOperations().size() + parked(owner)));
+        await().until(() -> count
+                == onPartitionThread(
+                        owner, key, store -> store.getOffloadedOperations().size() + parked(owner)));
     }
 
     /** Puts the queued calls just past their timeout. Hazelcast would fail much older ones, whose heartbeats seem to be missing. */
@@ -131,7 +128,7 @@ public final class Partitions {
                         partition,
                         () -> seen.complete(
                                 look.apply(maps.getMapServiceContext().getRecordStore(partition, "kv")))));
-        return seen.orTimeout(30, TimeUnit.SECONDS).join();
+        return seen.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     public static NodeEngineImpl engine(HazelcastInstance member) {

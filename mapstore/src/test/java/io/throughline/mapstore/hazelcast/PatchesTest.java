@@ -1,8 +1,8 @@
 package io.throughline.mapstore.hazelcast;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -28,7 +28,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.settings.HazelcastSettings;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -164,11 +163,10 @@ class PatchesTest {
             assertThatThrownBy(() -> EmbeddedGrid.start(database, 1, plain -> yaml))
                     .hasMessageContaining(refusal);
 
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                            .filteredOn(thread -> !before.contains(thread))
-                            .extracting(Thread::getName)
-                            .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
+            await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                    .filteredOn(thread -> !before.contains(thread))
+                    .extracting(Thread::getName)
+                    .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.hazelcast;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.partition.InternalPartitionService;
@@ -96,10 +96,9 @@ class SpeedUpsOffTest {
 
             assertThatThrownBy(() -> grid.kv().putAll(entries)).hasMessageContaining("[");
 
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(keys.stream()
-                                    .map(key -> key + "=" + grid.kv().get(key)))
-                            .isSubsetOf(rows(grid)));
+            await().untilAsserted(() -> assertThat(
+                            keys.stream().map(key -> key + "=" + grid.kv().get(key)))
+                    .isSubsetOf(rows(grid)));
         }
     }
 
@@ -277,12 +276,11 @@ class SpeedUpsOffTest {
             var put = kv.setAsync(keys.get(0), "waits").toCompletableFuture();
             Partitions.awaitOperations(owner, keys.get(0), 1);
             var get = kv.getAsync(keys.get(1)).toCompletableFuture();
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> get.isDone()
-                            || Partitions.onPartitionThread(
-                                    owner,
-                                    keys.get(1),
-                                    store -> store.getOffloadedOperations().size() == 2));
+            await().until(() -> get.isDone()
+                    || Partitions.onPartitionThread(
+                            owner,
+                            keys.get(1),
+                            store -> store.getOffloadedOperations().size() == 2));
             boolean answered = get.isDone();
             held.letGo();
             put.join();

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -29,8 +29,7 @@ class MemoryOnlyMapsTest {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
             use(grid.member(0));
 
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(reported(grid)).containsExactly("in-a-transaction", "orders"));
+            await().untilAsserted(() -> assertThat(reported(grid)).containsExactly("in-a-transaction", "orders"));
             assertThat(grid.meters().get("throughline.maps.undeclared").gauge().value())
                     .isEqualTo(2);
             assertThat(grid.member(0).getMap("orders").get("k")).isEqualTo("v");
@@ -59,9 +58,9 @@ class MemoryOnlyMapsTest {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
             for (int made = 1; made <= 2; made++) {
                 grid.member(0).getMap("session").set("k", "v");
-                await().atMost(Duration.ofMinutes(1)).until(() -> reported(grid), List.of("session")::equals);
+                await().until(() -> reported(grid), List.of("session")::equals);
                 grid.member(0).getMap("session").destroy();
-                await().atMost(Duration.ofMinutes(1)).until(() -> reported(grid), List::isEmpty);
+                await().until(() -> reported(grid), List::isEmpty);
             }
         } finally {
             log.detachAppender(lines);

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.HazelcastInstance;
@@ -22,7 +22,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.Shop;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutOfServiceTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final String CODE = "[REFUSED MAP_OUT_OF_SERVICE]";
     private static final HazelcastJsonValue VALUE = json("{'count':1}");
 
@@ -162,23 +160,21 @@ class OutOfServiceTest {
         try (Connection writer = shop.begin("INSERT INTO shop.watched VALUES (1, 1)")) {
             shop.execute(
                     "ALTER TABLE shop.keyless ADD PRIMARY KEY (id); GRANT TRIGGER ON shop.watched TO throughline_owner");
-            await().atMost(PATIENCE)
-                    .untilAsserted(
+            await().untilAsserted(
                             () -> assertThat(outages(first).get("watched")).contains("End the long transaction"));
             writer.commit();
         }
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(outages(first)).containsOnlyKeys("absent"));
+        await().untilAsserted(() -> assertThat(outages(first)).containsOnlyKeys("absent"));
 
         assertThat(client.getMap("keyless").size()).isEqualTo(1);
-        await().atMost(PATIENCE)
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(Throughline.of(first).orElseThrow().initialLoads())
                                 .extracting(LoadProgress::entries)
                                 .containsExactly(1L));
         IMap<Long, HazelcastJsonValue> watched = client.getMap("watched");
         AtomicBoolean evicted = new AtomicBoolean();
         watched.addEntryListener((EntryEvictedListener<Long, HazelcastJsonValue>) event -> evicted.set(true), false);
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             assertThat(watched.get(1L)).isNotNull();
             shop.execute("UPDATE shop.watched SET count = count + 1");
             return evicted.get();
@@ -208,7 +204,7 @@ class OutOfServiceTest {
 
         shop.execute("DROP TABLE shop.child");
         grid.shutDown(first);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(outages(second)).containsOnlyKeys("absent"));
+        await().untilAsserted(() -> assertThat(outages(second)).containsOnlyKeys("absent"));
         assertThat(second.getMap("good").get(removed)).isNull();
         assertThat(second.getMap("good").get(served)).asString().contains("\"count\":3");
         assertThat(second.getMap("good").get(refused)).asString().contains("\"count\":1");

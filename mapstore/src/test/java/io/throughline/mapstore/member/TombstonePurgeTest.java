@@ -1,5 +1,6 @@
 package io.throughline.mapstore.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -65,7 +66,7 @@ class TombstonePurgeTest {
             throw new StackOverflowError("of a test");
         })) {
             purge.start();
-            assertThat(looks.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(looks.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         }
     }
 

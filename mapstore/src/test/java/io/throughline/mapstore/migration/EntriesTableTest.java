@@ -1,8 +1,8 @@
 package io.throughline.mapstore.migration;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -11,7 +11,6 @@ import io.throughline.mapstore.shard.ShardConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -69,12 +68,11 @@ class EntriesTableTest {
             asMember("UPDATE kv.entries SET value = value || 'v', written_at = now() WHERE key = 'hot'");
         }
 
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(database.query(
-                                "shard-1",
-                                "SELECT n_tup_upd || ' ' || n_tup_hot_upd FROM pg_stat_user_tables"
-                                        + " WHERE schemaname = 'kv' AND relname = 'entries'"))
-                        .containsExactly("5 5"));
+        await().untilAsserted(() -> assertThat(database.query(
+                        "shard-1",
+                        "SELECT n_tup_upd || ' ' || n_tup_hot_upd FROM pg_stat_user_tables"
+                                + " WHERE schemaname = 'kv' AND relname = 'entries'"))
+                .containsExactly("5 5"));
     }
 
     @Test

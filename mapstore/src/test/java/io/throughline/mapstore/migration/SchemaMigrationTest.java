@@ -1,5 +1,6 @@
 package io.throughline.mapstore.migration;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -83,7 +84,7 @@ class SchemaMigrationTest {
                 runs.add(members.submit(() -> SchemaMigration.migrate(config)));
             }
             for (Future<?> run : runs) {
-                run.get(2, TimeUnit.MINUTES);
+                resultOf(run);
             }
         } finally {
             members.shutdownNow();
@@ -154,7 +155,7 @@ class SchemaMigrationTest {
 
     private static boolean wasRefused(Future<?> run) throws Exception {
         try {
-            run.get(2, TimeUnit.MINUTES);
+            resultOf(run);
             return false;
         } catch (ExecutionException e) {
             assertThat(e).hasCauseInstanceOf(StartRefusedException.class);

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.schema;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -230,7 +230,7 @@ class SchemaCheckTest {
             LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
             assertThat(start.isDone()).isFalse();
             database.shards().resume(primary);
-            start.get(30, TimeUnit.SECONDS);
+            resultOf(start);
         } finally {
             database.shards().resume(primary);
             member.shutdownNow();

@@ -1,10 +1,10 @@
 package io.throughline.mapstore.settings;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.settings.OtherHazelcastMember.alone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ListenerConfig;
@@ -16,7 +16,6 @@ import io.throughline.mapstore.StartRefusedException;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.ThroughlineListener;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -69,10 +68,9 @@ final class ChangedHazelcastMembers {
                 .setProperty(RUN_WITHOUT, accepted.replace("at-most-once,", ""));
         assertThatThrownBy(() -> Hazelcast.newHazelcastInstance(stock))
                 .hasMessageContaining(RUN_WITHOUT + "=" + accepted + " ");
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                        .extracting(Thread::getName)
-                        .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .noneMatch(name -> name.matches("(hz\\.|throughline|shard-).*")));
 
         System.setProperty(RUN_WITHOUT, accepted);
         with(Throughline.open(settings).join(alone()), member -> {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.settings;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -181,7 +182,7 @@ class OtherHazelcastTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            member.waitFor(3, TimeUnit.MINUTES);
+            member.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } finally {
             member.destroyForcibly();
         }

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.Durability;
@@ -10,7 +10,6 @@ import io.throughline.mapstore.internal.WalArchive.State;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,8 +92,7 @@ class ArchivingTest {
     }
 
     private WalArchive shows(State state, String reason) {
-        return await().atMost(Duration.ofMinutes(1))
-                .until(
+        return await().until(
                         this::look,
                         archive -> archive.state() == state && archive.reason().contains(reason));
     }

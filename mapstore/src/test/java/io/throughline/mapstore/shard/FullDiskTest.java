@@ -1,8 +1,8 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.TemporaryFolder;
@@ -58,16 +58,12 @@ class FullDiskTest {
         assertThatThrownBy(() -> Files.write(filler, new byte[32 << 20])).isInstanceOf(IOException.class);
         assertThat(seenByCommands(server, grid)).containsExactly("disk");
         assertThatThrownBy(() -> grid.map("kv").set("key", "refused")).hasMessageContaining("No space left");
-        await().during(Duration.ofSeconds(6))
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> !grid.health().writable());
+        await().during(Duration.ofSeconds(6)).until(() -> !grid.health().writable());
         assertThat(grid.health().reason()).contains("a disk of its primary is full");
 
         Files.delete(filler);
         assertThat(seenByCommands(server, grid)).isEmpty();
-        await("without another write")
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> grid.health().writable());
+        await("without another write").until(() -> grid.health().writable());
     }
 
     private static List<String> seenByCommands(HandMadeServer server, OneServerGrid grid) throws SQLException {

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.handmade.HandMadeServer;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ShardPrimaryTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void a_former_primary_that_comes_back_is_refused() throws SQLException {
@@ -94,7 +94,7 @@ class ShardPrimaryTest {
                 promoted.promote();
                 former.execute(
                         "postgres", "ALTER SYSTEM SET default_transaction_read_only = on", "SELECT pg_reload_conf()");
-                await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> {
+                await().ignoreExceptions().until(() -> {
                     try (Connection forWrites = primary.getConnection()) {
                         return portOf(forWrites) == promoted.port();
                     }
@@ -146,7 +146,7 @@ class ShardPrimaryTest {
         return new ShardConnections(
                 "postgres",
                 new Credentials("postgres", new Secret(server.password())),
-                new ConnectionsConfig(1, PATIENCE, PATIENCE, PATIENCE, Tls.DISABLE, null),
+                new ConnectionsConfig(1, TIMEOUT, TIMEOUT, TIMEOUT, Tls.DISABLE, null),
                 "a test");
     }
 

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.localpostgres.Secrets;
@@ -57,7 +57,7 @@ class ShardProbeTest {
 
     @Test
     void both_standbys_count() {
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             ShardHealth health = ShardProbe.of(pool, database.config());
             assertThat(health.writable()).as(health.reason()).isTrue();
             assertThat(health.synchronousStandbys()).isEqualTo(2);
@@ -84,7 +84,7 @@ class ShardProbeTest {
         database.standbyNames(SHARD, "ANY 1 (a_clone)");
         try (Connection clone = replicating("a_clone");
                 PGReplicationStream wal = temporarySlot(clone)) {
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 wal.readPending();
                 wal.setFlushedLSN(wal.getLastReceiveLSN());
                 wal.forceUpdateStatus();

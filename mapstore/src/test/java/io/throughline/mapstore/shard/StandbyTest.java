@@ -1,7 +1,7 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.Node;
 import io.throughline.mapstore.config.GridConfig;
@@ -13,7 +13,6 @@ import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.routing.RoutesTable;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,16 +33,15 @@ class StandbyTest {
         Standby afterEnable = new Standby("shard-2", "its own", source, 1);
         Standby strange = new Standby("shard-1", "strange", source, 1);
         try {
-            await().atMost(Duration.ofMinutes(1)).until(own::connect); // it has replayed the migration
+            await().until(own::connect); // it has replayed the migration
             strange.connect();
             assertThat(strange.isReady()).isFalse();
 
             StepwiseMove.enable(database, config);
             try (Connection connection = source.getConnection()) {
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> RoutesTable.read(connection).isPresent());
+                await().until(() -> RoutesTable.read(connection).isPresent());
             }
-            await().atMost(Duration.ofMinutes(1)).until(afterEnable::connect);
+            await().until(afterEnable::connect);
         } finally {
             own.close();
             afterEnable.close();

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.statement;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.client.direct.Sending;
 import io.throughline.localpostgres.handmade.HandMadeServer;
@@ -29,8 +29,6 @@ import org.postgresql.replication.PGReplicationStream;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ForeignReceiverTest {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private HandMadeServer primary;
     private HandMadeServer standby;
@@ -59,7 +57,7 @@ class ForeignReceiverTest {
     }
 
     private void awaitHealth(boolean writable, String reason) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(grid.health().reason()).contains(reason);
             assertThat(grid.health().writable()).isEqualTo(writable);
         });
@@ -125,14 +123,11 @@ class ForeignReceiverTest {
     void writes_go_on_after_the_role_has_lost_its_right_to_see_the_standbys() {
         // Long enough for the member to have found that the shard is an ordinary one.
         await().during(Duration.ofMillis(1_500))
-                .atMost(PATIENCE)
                 .ignoreExceptions()
                 .untilAsserted(() -> grid.map("kv").set("blind", "v"));
         grid.execute("REVOKE pg_read_all_stats FROM throughline");
         try {
-            await().atMost(Duration.ofSeconds(20))
-                    .ignoreExceptions()
-                    .untilAsserted(() -> grid.map("kv").set("blind", "w"));
+            await().ignoreExceptions().untilAsserted(() -> grid.map("kv").set("blind", "w"));
             awaitHealth(false, "GRANT pg_read_all_stats");
         } finally {
             grid.execute("GRANT pg_read_all_stats TO throughline");
@@ -232,7 +227,7 @@ class ForeignReceiverTest {
             closed = true;
             receiving.join();
             connection.close();
-            await().atMost(PATIENCE).until(() -> !grid.health().reason().contains(name));
+            await().until(() -> !grid.health().reason().contains(name));
         }
     }
 }

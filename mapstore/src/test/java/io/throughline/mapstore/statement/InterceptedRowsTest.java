@@ -1,7 +1,7 @@
 package io.throughline.mapstore.statement;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -71,6 +71,6 @@ class InterceptedRowsTest {
     private static void awaitWaiting(GridDatabase database, int sessions) {
         String waiting =
                 "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
-        await().atMost(Duration.ofSeconds(30)).until(() -> database.sum(waiting) == sessions);
+        await().until(() -> database.sum(waiting) == sessions);
     }
 }

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.statement;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.client.direct.DirectOperation;
 import io.throughline.client.direct.Sending;
@@ -31,8 +31,6 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("slow")
 class OneServerTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private HandMadeServer server;
     private OneServerGrid grid;
 
@@ -56,7 +54,7 @@ class OneServerTest {
     }
 
     private static void assertTakesWrites(OneServerGrid grid, String key) {
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+        await().ignoreExceptions().untilAsserted(() -> {
             grid.map("kv").set(key, "through a member");
             assertThat(grid.row(key)).isEqualTo("through a member");
             run(grid.direct("kv").put(key, "directly"));
@@ -66,7 +64,7 @@ class OneServerTest {
     }
 
     private static void assertRefusesWrites(OneServerGrid grid, String key, String message, String reason) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThatThrownBy(() -> grid.map("kv").set(key, "lost"))
                     .hasMessageContainingAll("[REFUSED NOT_REPLICATED]", message);
             assertThatThrownBy(() -> run(grid.direct("kv").put(key, "lost")))

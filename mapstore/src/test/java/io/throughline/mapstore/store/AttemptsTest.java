@@ -1,9 +1,9 @@
 package io.throughline.mapstore.store;
 
 import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.impl.clientside.HazelcastClientProxy;
 import com.hazelcast.core.HazelcastInstance;
@@ -22,7 +22,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -191,8 +190,7 @@ class AttemptsTest {
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
         kv.addEntryListener((EntryAddedListener<String, Object>) event -> heard.add(event.getValue()), "heard", true);
         kv.set("heard", envelope("v"));
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(heard).containsExactly("v"));
+        await().untilAsserted(() -> assertThat(heard).containsExactly("v"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.store;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -7,7 +8,6 @@ import io.throughline.localpostgres.LocalShards;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +45,7 @@ class FailoverPauseTest {
                 shards.promote(shards.shard(SHARD));
             }
 
-            puts.forEach(put -> assertThat(put).succeedsWithin(Duration.ofMinutes(1)));
+            puts.forEach(put -> assertThat(put).succeedsWithin(PATIENCE));
             assertThat(database.query(SHARD, "SELECT value || ' ' || count(*) FROM kv.entries GROUP BY value"))
                     .containsExactlyInAnyOrder("before 20", "during 20");
         }

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.store;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.map.IMap;
@@ -12,7 +13,6 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -49,11 +49,11 @@ class ForeignValueTest {
                     values.setAsync(keys.get(0), new Slow()).toCompletableFuture();
             BEING_READ.await();
             try {
-                values.setAsync(keys.get(1), "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
+                resultOf(values.setAsync(keys.get(1), "after").toCompletableFuture());
             } finally {
                 MAY_BE_READ.countDown();
             }
-            assertThatThrownBy(() -> slow.get(20, TimeUnit.SECONDS)).hasMessageContaining("[REFUSED");
+            assertThatThrownBy(() -> resultOf(slow)).hasMessageContaining("[REFUSED");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.store;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -14,7 +14,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.schema.SchemaCheck;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -101,8 +100,7 @@ class KeyFormatsTest {
 
         map.evictAll();
         // The entries may expire before the look at them.
-        Set<Long> loaded = await().atMost(Duration.ofMinutes(1))
-                .until(
+        Set<Long> loaded = await().until(
                         () -> {
                             map.loadAll(false);
                             return map.keySet();

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.store;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
@@ -151,7 +151,7 @@ class MapsByPatternTest {
         map.evictAll();
 
         // The entry may expire before the look at it.
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             map.loadAll(false);
             assertThat(map.keySet()).containsExactly(1L);
         });
@@ -162,7 +162,7 @@ class MapsByPatternTest {
         IMap<String, String> map = client.getMap("hot-1");
         map.set("k", "v");
 
-        await().atMost(Duration.ofMinutes(2)).until(() -> {
+        await().until(() -> {
             map.get("k");
             return grid.meters().find("throughline.refreshes").tag("outcome", "sent").counters().stream()
                     .anyMatch(sent -> sent.count() > 0);

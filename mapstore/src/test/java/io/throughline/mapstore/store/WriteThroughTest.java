@@ -1,8 +1,10 @@
 package io.throughline.mapstore.store;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastJsonValue;
 import com.hazelcast.core.HazelcastOverloadException;
@@ -16,7 +18,6 @@ import io.throughline.localpostgres.Node;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,10 +128,12 @@ class WriteThroughTest {
         IMap<String, HazelcastJsonValue> documents = grid.member(1).getMap("documents");
         var other = documents.setAsync("many", new HazelcastJsonValue("1"));
         grid.kv().putAll(entries);
-        other.toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+        other.toCompletableFuture()
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .join();
         grid.kv().evictAll();
         assertThat(grid.kv().getAll(entries.keySet())).isEqualTo(entries);
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             // It finds what is in memory, and on a slow machine some have expired.
             grid.kv().removeAll(Predicates.like("__key", "many-%"));
             assertThat(grid.kv().getAll(entries.keySet())).isEmpty();
@@ -150,11 +153,10 @@ class WriteThroughTest {
             List<CompletableFuture<Void>> puts = flood.stream()
                     .map(key -> grid.kv().setAsync(key, "flood").toCompletableFuture())
                     .toList();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> puts.stream()
-                                    .filter(CompletableFuture::isCompletedExceptionally)
-                                    .count()
-                            >= 20); // one batch is at the shard, and as many as another one wait
+            await().until(() -> puts.stream()
+                            .filter(CompletableFuture::isCompletedExceptionally)
+                            .count()
+                    >= 20); // one batch is at the shard, and as many as another one wait
             assertThatThrownBy(puts.stream()
                             .filter(CompletableFuture::isCompletedExceptionally)
                             .findAny()
@@ -243,11 +245,11 @@ class WriteThroughTest {
         }
         writes.forEach((key, write) -> {
             if (Integer.parseInt(key.substring(6)) % 5 == 3) {
-                assertThatThrownBy(() -> write.toCompletableFuture().get(20, TimeUnit.SECONDS))
+                assertThatThrownBy(() -> resultOf(write.toCompletableFuture()))
                         .hasMessageContaining("[REFUSED DATABASE_REFUSED]")
                         .hasMessageContaining("23514");
             } else {
-                assertThat(write.toCompletableFuture()).succeedsWithin(20, TimeUnit.SECONDS);
+                assertThat(write.toCompletableFuture()).succeedsWithin(PATIENCE);
             }
         });
     }

@@ -1,7 +1,7 @@
 package io.throughline.mapstore.table;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.AttributeConfig;
 import com.hazelcast.config.MapConfig;
@@ -21,7 +21,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -172,7 +171,7 @@ class JsonFilterTest {
         assertThat(condition(predicate)).isPresent();
 
         execute(Sql.of("DROP INDEX late"));
-        await().atMost(Duration.ofMinutes(1)).until(() -> condition(predicate).isEmpty());
+        await().until(() -> condition(predicate).isEmpty());
     }
 
     private static Optional<Sql> condition(Predicate<?, ?> predicate) throws SQLException {

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.table;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.IndexType;
 import com.hazelcast.core.HazelcastInstance;
@@ -22,7 +22,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -390,7 +389,7 @@ class TypedQueryTest {
         events.removeAll(Predicates.between("at", "2026-01-31T20:00+09", NOON));
         events.removeAll(Predicates.greaterThan("span", "288 hours"));
         assertThat(events.keySet()).containsExactlyInAnyOrder(11, 12);
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             events.getAll(Set.of(11, 12));
             ofMemory.getMap("events").removeAll(Predicates.equal("at", "2026-01-31T21:02+09"));
             return events.size() == 1;
@@ -420,7 +419,7 @@ class TypedQueryTest {
         map.delete(1);
         map.set(1, json("{'at':'2026-01-31T12:00:00Z','name':'Ada'}"));
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> heard.size() >= 2);
+        await().until(() -> heard.size() >= 2);
         assertThat(heard).allMatch(value -> value.toString().contains("T12:00:00"));
     }
 }

@@ -1,14 +1,14 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +67,7 @@ class ComingAndGoingTest {
                 awaitMorePuts();
             }
             for (CompletableFuture<Void> member : leaving) {
-                member.get(1, TimeUnit.MINUTES);
+                resultOf(member);
             }
             stopped.set(true);
             for (Thread writer : writers) {
@@ -110,7 +109,7 @@ class ComingAndGoingTest {
 
     private void awaitMorePuts() {
         long before = puts.get();
-        await().atMost(Duration.ofMinutes(1)).until(() -> puts.get() > before + 100);
+        await().until(() -> puts.get() > before + 100);
     }
 
     private static List<String> fenced(GridDatabase database) {

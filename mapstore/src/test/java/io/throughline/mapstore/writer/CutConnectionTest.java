@@ -1,8 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.attempt.Attempt;
@@ -11,7 +11,6 @@ import io.throughline.mapstore.fixture.FaultProxy.Direction;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,8 +46,7 @@ class CutConnectionTest {
                 .hasMessageContaining("[UNKNOWN WRITE_TIMEOUT]")
                 .hasMessageContaining("its answer was lost");
         assertThat(shard.row()).containsExactly("attempt");
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(attempts.get(shard.key)).isEqualTo("attempt"));
+        await().untilAsserted(() -> assertThat(attempts.get(shard.key)).isEqualTo("attempt"));
     }
 
     @Test

@@ -1,7 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.GridMapConfig;
@@ -34,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeAll;
@@ -99,7 +99,7 @@ class FenceAgainstBatchTest {
                 assertThat(WriterSql.fence(fences, fencer, Set.of(stamp.member())))
                         .isTrue();
                 List<String> afterFence = values(fences);
-                int last = applied.get(20, TimeUnit.SECONDS);
+                int last = resultOf(applied);
                 assertThat(values(fences))
                         .as("rows after the fence, in round " + round)
                         .isEqualTo(afterFence);
@@ -147,7 +147,7 @@ class FenceAgainstBatchTest {
             Future<BatchReply> reply = writer.submit(() -> batch("late").execute(batches, stamp));
             await().until(() -> database.sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
             fence.commit();
-            assertThat(reply.get(20, TimeUnit.SECONDS).applied()).isFalse();
+            assertThat(resultOf(reply).applied()).isFalse();
             assertThat(database.query("shard-1", "SELECT value FROM kv.entries"))
                     .isEmpty();
         } finally {

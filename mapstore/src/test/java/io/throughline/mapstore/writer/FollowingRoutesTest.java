@@ -1,8 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
@@ -12,7 +12,6 @@ import io.throughline.mapstore.fixture.StepwiseMove;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 class FollowingRoutesTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String SHORT_TIMEOUTS = "read: {timeout: 4s}\nconnections: {socket-timeout: 3s}\n";
 
     @Test
@@ -54,11 +52,8 @@ class FollowingRoutesTest {
                         .decide();
                 long version = number + 2L;
                 int enough = rounds.get() + 30;
-                await().atMost(PATIENCE)
-                        .until(() ->
-                                StepwiseMove.placementOn(database, receiver).version() == version);
-                await().atMost(PATIENCE)
-                        .until(() -> rounds.get() > enough || callers.stream().anyMatch(Future::isDone));
+                await().until(() -> StepwiseMove.placementOn(database, receiver).version() == version);
+                await().until(() -> rounds.get() > enough || callers.stream().anyMatch(Future::isDone));
                 move.cleanUp();
             }
             done.set(true);
@@ -119,7 +114,7 @@ class FollowingRoutesTest {
             } finally {
                 database.restoreStandbyNames("shard-1");
             }
-            await().atMost(PATIENCE).ignoreExceptions().until(() -> grid.kv().get(key), "stored"::equals);
+            await().ignoreExceptions().until(() -> grid.kv().get(key), "stored"::equals);
         }
     }
 
@@ -167,10 +162,9 @@ class FollowingRoutesTest {
 
     /** No get may succeed. On a busy machine, its time may end before it has met the cause. */
     private static void awaitRefusal(EmbeddedGrid grid, String key, String cause) {
-        await().atMost(PATIENCE)
-                .until(() -> String.valueOf(
-                                assertThatThrownBy(() -> grid.kv().get(key)).actual())
-                        .contains(cause));
+        await().until(() -> String.valueOf(
+                        assertThatThrownBy(() -> grid.kv().get(key)).actual())
+                .contains(cause));
     }
 
     private static String storedOnFirstShard(EmbeddedGrid grid) throws SQLException {

@@ -1,8 +1,9 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
@@ -46,7 +47,6 @@ class HandedOverTest {
 
     private static final String SHARD = "shard-1";
     private static final int KEYS = 40;
-    private static final Duration SOON = Duration.ofSeconds(30);
 
     @Test
     void to_a_member_that_joins(GridDatabase database) throws Exception {
@@ -162,7 +162,7 @@ class HandedOverTest {
 
             assertThatThrownBy(() -> get.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
             partitions.clearMigratingFlag(partition);
-            assertThat(get.get(20, TimeUnit.SECONDS)).isEqualTo("in memory");
+            assertThat(resultOf(get)).isEqualTo("in memory");
         }
     }
 
@@ -187,26 +187,24 @@ class HandedOverTest {
             CompletableFuture<Void> put;
             try (HeldRow held = HeldRow.of(database, SHARD, key)) {
                 put = grid.kv().setAsync(key, "stored").toCompletableFuture();
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> !database.query(
-                                        SHARD, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
-                                .isEmpty());
+                await().until(() -> !database.query(
+                                SHARD, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
+                        .isEmpty());
                 assertThat(partitions.trySetMigratingFlag(partition)).isTrue();
                 held.letGo();
             }
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> database.query(SHARD, "SELECT value FROM kv.entries WHERE key = '" + key + "'")
-                            .contains("stored"));
+            await().until(() -> database.query(SHARD, "SELECT value FROM kv.entries WHERE key = '" + key + "'")
+                    .contains("stored"));
             database.execute(SHARD, "ALTER TABLE kv.entries ADD CHECK (value <> 'stored') NOT VALID");
             partitions.clearMigratingFlag(partition);
 
-            assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS)).hasMessageContaining("[UNKNOWN DATABASE_REFUSED]");
+            assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[UNKNOWN DATABASE_REFUSED]");
         }
     }
 
     private static void theFirstGivesItsPartitionsUp(EmbeddedGrid grid) {
         grid.member(0).getCluster().demoteLocalDataMember();
-        await().atMost(SOON).until(() -> grid.keysOf(grid.member(0), "key-").isEmpty());
+        await().until(() -> grid.keysOf(grid.member(0), "key-").isEmpty());
     }
 
     private static void theOldOwnersBatchDoesNotLandAfterTheNewOwners(
@@ -237,27 +235,25 @@ class HandedOverTest {
                 keys.forEach(key -> old.add(put(oldOwner, key, "old")));
                 awaitQueued(grid, KEYS + 1);
                 gathering.letGo();
-                await().atMost(Duration.ofMinutes(1))
-                        .until(() -> rows(database, "old").contains(gates.get(0)));
+                await().until(() -> rows(database, "old").contains(gates.get(0)));
                 String hanging = awaitHangingBatch(database);
 
                 before.accept(grid);
                 Set<HazelcastInstance> earlier = owners(grid, keys);
                 CompletableFuture<Void> handing = CompletableFuture.runAsync(() -> handOver.accept(grid));
-                Map<String, HazelcastInstance> moved = await().atMost(SOON)
-                        .until(() -> newOwners(grid, keys, earlier), found -> found.size() >= KEYS / 4);
+                Map<String, HazelcastInstance> moved =
+                        await().until(() -> newOwners(grid, keys, earlier), found -> found.size() >= KEYS / 4);
                 moved.forEach((key, owner) -> newer.add(put(owner, key, "new")));
-                await().atMost(SOON)
-                        .until(() -> waitingBackends(database).size() > 1
-                                || !rows(database, "new").isEmpty());
+                await().until(() -> waitingBackends(database).size() > 1
+                        || !rows(database, "new").isEmpty());
                 held.letGo();
 
                 for (CompletableFuture<?> put : newer) {
-                    put.get(60, TimeUnit.SECONDS);
+                    resultOf(put);
                 }
                 // Those of a member that has left may have ended with an error.
-                await().atMost(SOON).until(() -> old.stream().allMatch(CompletableFuture::isDone));
-                handing.get(60, TimeUnit.SECONDS);
+                await().until(() -> old.stream().allMatch(CompletableFuture::isDone));
+                resultOf(handing);
                 assertThat(history.keysWrittenBy(hanging, "old"))
                         .as("what the hanging batch wrote")
                         .containsAll(moved.keySet());
@@ -303,7 +299,7 @@ class HandedOverTest {
                 .tag("shard", SHARD)
                 .tag("lane", "write")
                 .gauge();
-        await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(1)).until(() -> waiting.value() == stores);
+        await().during(Duration.ofSeconds(1)).until(() -> waiting.value() == stores);
     }
 
     /**
@@ -313,8 +309,7 @@ class HandedOverTest {
     private static String awaitHangingBatch(GridDatabase database) {
         String waiting =
                 "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'advisory'";
-        return await().atMost(Duration.ofMinutes(1))
-                .until(() -> database.query(SHARD, waiting), pids -> pids.size() == 1)
+        return await().until(() -> database.query(SHARD, waiting), pids -> pids.size() == 1)
                 .get(0);
     }
 

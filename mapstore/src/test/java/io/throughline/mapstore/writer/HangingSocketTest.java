@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,6 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -44,7 +44,7 @@ class HangingSocketTest {
             try (HeldRow held = HeldRow.of(database, "shard-1", key)) {
                 long begin = System.nanoTime();
                 CompletableFuture<Void> put = grid.kv().setAsync(key, "hangs").toCompletableFuture();
-                assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS)).hasMessageContaining("[UNKNOWN WRITE_TIMEOUT]");
+                assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[UNKNOWN WRITE_TIMEOUT]");
                 took = Duration.ofNanos(System.nanoTime() - begin);
                 assertThat(took).isGreaterThan(Duration.ofMillis(4_900));
                 held.letGo();

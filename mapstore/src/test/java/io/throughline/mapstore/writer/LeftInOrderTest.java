@@ -1,7 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -11,14 +12,12 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -85,7 +84,7 @@ class LeftInOrderTest {
             Node hung = database.shards().shard("shard-1").primary();
             database.shards().pause(hung);
             try {
-                CompletableFuture.runAsync(() -> grid.shutDown(grid.member(0))).get(20, TimeUnit.SECONDS);
+                resultOf(CompletableFuture.runAsync(() -> grid.shutDown(grid.member(0))));
 
                 assertThat(watchedByNewcomers(database, "shard-2")).isEmpty();
             } finally {
@@ -147,7 +146,7 @@ class LeftInOrderTest {
 
         void awaitMore() {
             long before = puts.get();
-            await().atMost(Duration.ofMinutes(1)).until(() -> puts.get() > before + 200);
+            await().until(() -> puts.get() > before + 200);
         }
 
         void stop() throws InterruptedException {

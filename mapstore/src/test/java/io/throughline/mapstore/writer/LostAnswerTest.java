@@ -1,8 +1,9 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.IndeterminateOperationStateException;
 import com.hazelcast.partition.PartitionService;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,14 +64,12 @@ class LostAnswerTest {
         shard.proxy.refuseNew(true);
         CompletableFuture<Void> put =
                 shard.grid.kv().setAsync(shard.key, "given up").toCompletableFuture();
-        assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> resultOf(put))
                 .hasRootCauseInstanceOf(IndeterminateOperationStateException.class)
                 .hasMessageContaining("[UNKNOWN WRITE_TIMEOUT]")
                 .hasMessageContaining(shard.key);
         shard.proxy.refuseNew(false);
-        await().atMost(Duration.ofSeconds(30))
-                .ignoreExceptions()
-                .untilAsserted(() -> shard.grid.kv().set(shard.key, "newest"));
+        await().ignoreExceptions().untilAsserted(() -> shard.grid.kv().set(shard.key, "newest"));
         deliverAndAwait(held);
         assertThat(shard.row()).containsExactly("newest");
         assertThat(shard.grid.kv().get(shard.key)).isEqualTo("newest");
@@ -88,7 +86,7 @@ class LostAnswerTest {
         shard.proxy.refuseNew(true);
         CompletableFuture<Void> put =
                 shard.grid.kv().setAsync(shard.key, "in doubt").toCompletableFuture();
-        await().atMost(Duration.ofMinutes(1)).until(held::hasBytes);
+        await().until(held::hasBytes);
 
         StepwiseMove.ofAll(database, "shard-1", "shard-2").decide().publish();
 
@@ -96,9 +94,7 @@ class LostAnswerTest {
         assertThatThrownBy(put::join)
                 .hasMessageContaining(
                         traffic.toString(StandardCharsets.UTF_8).contains("in doubt") ? "[UNKNOWN" : shard.key);
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .until(() -> shard.grid.kv().get(shard.key), "before"::equals);
+        await().ignoreExceptions().until(() -> shard.grid.kv().get(shard.key), "before"::equals);
     }
 
     /** Else the lost backend is gone before its statement arrives, and nothing is left for the epoch to refuse. */
@@ -108,7 +104,7 @@ class LostAnswerTest {
 
     private static void deliverAndAwait(Held held) throws IOException {
         held.deliver();
-        await().atMost(Duration.ofSeconds(20)).until(held::answered);
+        await().until(held::answered);
     }
 
     @Test
@@ -117,12 +113,11 @@ class LostAnswerTest {
         shard.proxy.refuseNew(true);
         CompletableFuture<Void> put =
                 shard.grid.kv().setAsync(shard.key, "in doubt").toCompletableFuture();
-        assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS)).hasMessageContaining("[UNKNOWN");
+        assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[UNKNOWN");
         database.execute(
                 "shard-1", "UPDATE kv.entries SET value = 'what the shard has' WHERE key = '" + shard.key + "'");
         shard.proxy.refuseNew(false);
-        await().atMost(Duration.ofSeconds(30))
-                .ignoreExceptions()
+        await().ignoreExceptions()
                 .untilAsserted(() -> assertThat(shard.grid.kv().get(shard.key)).isEqualTo("what the shard has"));
     }
 
@@ -145,7 +140,7 @@ class LostAnswerTest {
         shard.proxy.refuseNew(true);
         CompletableFuture<Void> first =
                 shard.grid.kv().setAsync(shard.key, "hangs").toCompletableFuture();
-        await().atMost(Duration.ofMinutes(1)).until(held::hasBytes);
+        await().until(held::hasBytes);
         long begin = System.nanoTime();
         // One of the first one's partition would wait for it, whatever the lane does.
         PartitionService partitions = shard.grid.member(0).getPartitionService();
@@ -154,10 +149,10 @@ class LostAnswerTest {
                 .map(other -> shard.grid.kv().setAsync(other, "v").toCompletableFuture())
                 .toList();
         assertThat(others)
-                .allSatisfy(put -> assertThatThrownBy(() -> put.get(20, TimeUnit.SECONDS))
-                        .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE]"));
+                .allSatisfy(put ->
+                        assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[REFUSED SHARD_UNAVAILABLE]"));
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
-        assertThatThrownBy(() -> first.get(20, TimeUnit.SECONDS)).hasMessageContaining("[UNKNOWN");
+        assertThatThrownBy(() -> resultOf(first)).hasMessageContaining("[UNKNOWN");
         return took;
     }
 }

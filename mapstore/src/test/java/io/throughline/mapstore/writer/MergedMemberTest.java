@@ -1,14 +1,13 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MergedMemberTest {
 
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");
-    private static final Duration MERGES_WITHIN = Duration.ofMinutes(1);
 
     /**
      * Without the new identity each newcomer ends when it has merged, to start again alone. Were the lonely one shown as living,
@@ -36,14 +34,12 @@ class MergedMemberTest {
             HazelcastInstance left = grid.member(0);
 
             HazelcastInstance newcomer = grid.joinUnawareOfOthers();
-            await().atMost(MERGES_WITHIN)
-                    .until(() -> newcomer.getCluster().getMembers().size() == 2);
+            await().until(() -> newcomer.getCluster().getMembers().size() == 2);
             grid.awaitSafe();
             for (String shard : SHARDS) {
                 // The merge may have come before the newcomer had a row under its first identity.
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(() -> assertThat(unfenced(database, shard))
-                                .containsExactlyInAnyOrder(identity(left), identity(newcomer)));
+                await().untilAsserted(() -> assertThat(unfenced(database, shard))
+                        .containsExactlyInAnyOrder(identity(left), identity(newcomer)));
                 for (HazelcastInstance owner : List.of(left, newcomer)) {
                     String key = grid.keyOn(owner, shard);
                     newcomer.<String, String>getMap("kv").set(key, "written");

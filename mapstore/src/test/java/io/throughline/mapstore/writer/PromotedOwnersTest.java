@@ -1,7 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,7 +33,6 @@ class PromotedOwnersTest {
     private static final int PARTITIONS = 2_400;
     private static final int PROMOTIONS = 1_000;
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");
-    private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration HELD_FOR = Duration.ofSeconds(1);
 
     @Test
@@ -73,7 +72,7 @@ class PromotedOwnersTest {
                 HeldRow second = HeldRow.ofWriter(database, SHARDS.get(1), departed.getUuid());
                 DelayedMemberList list = DelayedMemberList.of(promoted)) {
             grid.kill(killed);
-            await().atMost(SOON).until(() -> ownedBy(promoted, grid, all).size() > all.size() / 3);
+            await().until(() -> ownedBy(promoted, grid, all).size() > all.size() / 3);
             List<String> keys = ownedBy(promoted, grid, all);
             promotions = keys.size();
             IMap<String, String> kv = promoted.getMap("kv");
@@ -81,10 +80,9 @@ class PromotedOwnersTest {
                 operations.add(
                         (operations.size() % 2 == 0 ? kv.setAsync(key, "v") : kv.getAsync(key)).toCompletableFuture());
             }
-            await().atMost(SOON).until(() -> fencersWait(database));
+            await().until(() -> fencersWait(database));
             assertThat(promoted.getCluster().getMembers()).as("its list").contains(departed);
             await().during(HELD_FOR)
-                    .atMost(SOON)
                     .untilAsserted(() -> assertThat(operations)
                             .as("stores and loads before the fence")
                             .noneMatch(CompletableFuture::isDone));
@@ -93,7 +91,7 @@ class PromotedOwnersTest {
             list.arrive();
         }
         for (CompletableFuture<?> operation : operations) {
-            operation.get(60, TimeUnit.SECONDS);
+            resultOf(operation);
         }
         assertThat(SHARDS).allSatisfy(shard -> assertFenced(database, shard, departed.getUuid()));
         return promotions;

@@ -1,8 +1,9 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.IndeterminateOperationStateException;
 import io.throughline.localpostgres.Node;
@@ -12,7 +13,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -45,9 +45,7 @@ class RpoGuardTest {
 
     @BeforeEach
     void put() {
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .untilAsserted(() -> grid.kv().set(key, "before"));
+        await().ignoreExceptions().untilAsserted(() -> grid.kv().set(key, "before"));
     }
 
     @AfterEach
@@ -78,18 +76,15 @@ class RpoGuardTest {
     @Test
     void while_replication_is_off_a_put_is_refused_and_reads_go_on() {
         database.standbyNames("shard-1", "");
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThatThrownBy(() -> grid.kv().set(key, "during"))
-                        .hasMessageContaining("[REFUSED NOT_REPLICATED]")
-                        .hasMessageContaining("Nothing was stored"));
+        await().untilAsserted(() -> assertThatThrownBy(() -> grid.kv().set(key, "during"))
+                .hasMessageContaining("[REFUSED NOT_REPLICATED]")
+                .hasMessageContaining("Nothing was stored"));
         assertThat(row()).containsExactly("before");
         grid.kv().evict(key);
         assertThat(grid.kv().get(key)).isEqualTo("before");
 
         database.restoreStandbyNames("shard-1");
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .untilAsserted(() -> grid.kv().set(key, "after"));
+        await().ignoreExceptions().untilAsserted(() -> grid.kv().set(key, "after"));
         assertThat(row()).containsExactly("after");
     }
 
@@ -97,10 +92,9 @@ class RpoGuardTest {
     void a_commit_released_by_emptying_the_standby_names_is_not_acknowledged() {
         CompletableFuture<Void> put = putThatWaitsForStandbys("during");
         database.standbyNames("shard-1", "");
-        assertUnknown(() -> put.get(10, TimeUnit.SECONDS));
+        assertUnknown(() -> resultOf(put));
         assertThat(row()).as("committed on the primary, and so in doubt").containsExactly("during");
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(
+        await().untilAsserted(
                         () -> assertThat(grid.kv().containsKey(key) ? grid.kv().get(key) : "during")
                                 .as("memory must not keep the older value")
                                 .isEqualTo("during"));
@@ -110,14 +104,13 @@ class RpoGuardTest {
     void a_commit_whose_wait_was_cancelled_is_not_acknowledged() {
         CompletableFuture<Void> put = putThatWaitsForStandbys("during");
         database.query("shard-1", "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
-        assertUnknown(() -> put.get(10, TimeUnit.SECONDS));
+        assertUnknown(() -> resultOf(put));
     }
 
     private CompletableFuture<Void> putThatWaitsForStandbys(String value) {
         standbys().forEach(database.shards()::pause);
         CompletableFuture<Void> put = grid.kv().setAsync(key, value).toCompletableFuture();
-        await().atMost(Duration.ofMinutes(1))
-                .pollInterval(Duration.ofMillis(20))
+        await().pollInterval(Duration.ofMillis(20))
                 .until(() -> database.query("shard-1", "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
                                 .size()
                         > 0);
@@ -131,16 +124,13 @@ class RpoGuardTest {
         String inDatabase = "ALTER ROLE throughline IN DATABASE " + database.name();
         database.execute("shard-1", inDatabase + " SET synchronous_commit = " + lowered);
         endSessions();
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThatThrownBy(() -> grid.kv().set(key, "during"))
-                        .hasMessageContaining("[REFUSED NOT_REPLICATED]"));
+        await().untilAsserted(() -> assertThatThrownBy(() -> grid.kv().set(key, "during"))
+                .hasMessageContaining("[REFUSED NOT_REPLICATED]"));
         assertThat(row()).containsExactly("before");
 
         database.execute("shard-1", inDatabase + " RESET synchronous_commit");
         endSessions();
-        await().atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .untilAsserted(() -> grid.kv().set(key, "after"));
+        await().ignoreExceptions().untilAsserted(() -> grid.kv().set(key, "after"));
     }
 
     @Test

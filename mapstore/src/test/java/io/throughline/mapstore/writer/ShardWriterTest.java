@@ -54,7 +54,7 @@ class ShardWriterTest {
         Connection hanging = stub(Connection.class, (proxy, method, arguments) -> hang());
         Thread keeper = new Thread(() -> assertThatThrownBy(() -> writer.authorize(hanging)));
         keeper.start();
-        assertThat(hangs.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(hangs.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
         try {
             assertThatThrownBy(() -> writer.authorize(hanging))
                     .isInstanceOf(NotAllowedException.class)
@@ -82,7 +82,7 @@ class ShardWriterTest {
                         throw new StackOverflowError("of a test");
                     },
                     () -> false);
-            assertThat(looks.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(looks.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             keeper.end();
         }
     }

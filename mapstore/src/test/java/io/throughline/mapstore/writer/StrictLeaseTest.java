@@ -1,7 +1,8 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -11,7 +12,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,19 +43,18 @@ class StrictLeaseTest {
 
             long killed = System.nanoTime();
             grid.kill(lost);
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> inherited.stream()
-                            .allMatch(key -> !grid.ownersOf(key).isEmpty()));
+            await().until(() ->
+                    inherited.stream().allMatch(key -> !grid.ownersOf(key).isEmpty()));
             List<CompletableFuture<Long>> inheritedAfter = writtenAfter(kv, inherited, killed);
             List<CompletableFuture<Long>> keptAfter = writtenAfter(kv, kept, killed);
 
             for (CompletableFuture<Long> nanos : keptAfter) {
-                nanos.get(30, TimeUnit.SECONDS);
+                resultOf(nanos);
             }
             assertThat(inheritedAfter).noneMatch(CompletableFuture::isDone);
             assertThat(rows(database, "inherited-")).isZero();
             for (CompletableFuture<Long> nanos : inheritedAfter) {
-                assertThat(nanos.get(30, TimeUnit.SECONDS)).isGreaterThan(TTL.toNanos());
+                assertThat(resultOf(nanos)).isGreaterThan(TTL.toNanos());
             }
         }
     }

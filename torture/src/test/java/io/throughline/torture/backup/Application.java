@@ -1,6 +1,6 @@
 package io.throughline.torture.backup;
 
-import static org.awaitility.Awaitility.await;
+import static io.throughline.localpostgres.patience.Patience.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -69,7 +69,7 @@ final class Application implements AutoCloseable {
     /** Returns when it has written for more than a second from now on. */
     void awaitMorePuts() {
         int before = acknowledged.size();
-        await().atMost(Duration.ofMinutes(2)).until(() -> acknowledged.size() > before + 110);
+        await().until(() -> acknowledged.size() > before + 110);
     }
 
     List<String> keys(Predicate<Put> which) {
@@ -79,7 +79,7 @@ final class Application implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        await().atMost(Duration.ofMinutes(1)).until(() -> !writer.isAlive());
+        await().until(() -> !writer.isAlive());
         grid.close();
         hazelcast.shutdown();
     }

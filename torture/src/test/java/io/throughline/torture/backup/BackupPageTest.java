@@ -1,13 +1,12 @@
 package io.throughline.torture.backup;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.torture.docs.Page;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +98,6 @@ class BackupPageTest {
         Instant down = Instant.now();
         site.run(restore.subList(promotion, standbys));
         await("the application's write waits for a standby")
-                .atMost(Duration.ofMinutes(1))
                 .until(() -> site.query(site.primary(), WAITING_COMMIT).equals("t"));
         assertThat(application.keys(put -> put.acknowledged().isAfter(down)))
                 .as("puts that were acknowledged without a standby")
@@ -129,8 +127,7 @@ class BackupPageTest {
         for (HandMadeServer standby : site.standbys()) {
             assertThat(site.query(standby, role)).isEqualTo("t|t|0");
         }
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(site.query(site.primary(), """
+        await().untilAsserted(() -> assertThat(site.query(site.primary(), """
                         SELECT count(DISTINCT application_name)
                         FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid
                         WHERE state = 'streaming' AND sync_state = 'quorum'""")).isEqualTo("2"));

@@ -1,8 +1,8 @@
 package io.throughline.torture.backup;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.localpostgres.TemporaryFolder;
@@ -137,10 +137,7 @@ final class PatroniShard implements AutoCloseable {
 
     void until(String what, Callable<Boolean> condition) throws IOException {
         try {
-            await(what)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .atMost(Duration.ofMinutes(2))
-                    .until(condition);
+            await(what).pollInterval(Duration.ofSeconds(1)).until(condition);
         } catch (RuntimeException failure) {
             throw new AssertionError(failure.getMessage() + shell.logs(), failure);
         }

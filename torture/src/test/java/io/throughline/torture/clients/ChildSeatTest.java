@@ -1,13 +1,12 @@
 package io.throughline.torture.clients;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.torture.history.Action;
 import io.throughline.torture.history.AnswerKind;
 import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -38,8 +37,7 @@ final class ChildSeatTest {
             assertThat(first.perform(Request.single("k", new Action.Get(null))).outcome())
                     .isEqualTo(AnswerKind.UNKNOWN);
 
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> seat.holder().map(TortureClient::number).equals(Optional.of(2)));
+            await().until(() -> seat.holder().map(TortureClient::number).equals(Optional.of(2)));
         }
     }
 

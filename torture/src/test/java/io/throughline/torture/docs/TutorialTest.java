@@ -1,13 +1,12 @@
 package io.throughline.torture.docs;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.throughline.torture.docs.Page.Block;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -159,10 +158,9 @@ class TutorialTest {
 
     /** A change in SQL shows once the entry has left memory. An empty value stands for an absent key. */
     private void awaitValue(String key, String value) {
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(terminal.run("./grid get kv " + key + " || [ $? = 1 ]")
-                                .strip())
-                        .isEqualTo(value));
+        await().untilAsserted(() -> assertThat(
+                        terminal.run("./grid get kv " + key + " || [ $? = 1 ]").strip())
+                .isEqualTo(value));
     }
 
     /** The page's own psql command, with statements on its standard input. */

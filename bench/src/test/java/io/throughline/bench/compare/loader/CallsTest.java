@@ -1,5 +1,6 @@
 package io.throughline.bench.compare.loader;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -179,7 +180,8 @@ final class CallsTest {
 
         private @Nullable Object answer() {
             try {
-                assertThat(allWait.await(20, TimeUnit.SECONDS)).isTrue();
+                assertThat(allWait.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                        .isTrue();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

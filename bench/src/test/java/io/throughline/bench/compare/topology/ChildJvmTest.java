@@ -1,8 +1,8 @@
 package io.throughline.bench.compare.topology;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.bench.compare.peers.MainThread;
 import io.throughline.cli.terminal.CommandFailed;

@@ -1,7 +1,7 @@
 package io.throughline.bench.load.generator;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.PutStatus;
@@ -100,7 +100,7 @@ final class LoadTest {
         LoadStep step = load.step(shape(1_000, Duration.ofSeconds(1), 10));
         map.standStill(Duration.ofSeconds(2));
         step.begin();
-        await().atMost(Duration.ofMinutes(1)).until(() -> step.puts().backlog() >= 300);
+        await().until(() -> step.puts().backlog() >= 300);
         assertThat(step.puts().inFlight()).isEqualTo(10);
         step.await();
         assertThat(step.puts().started() + step.puts().neverStarted()).isEqualTo(1_000);

@@ -1,14 +1,13 @@
 package io.throughline.bench.load.grid;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localmembers.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -64,10 +63,10 @@ final class MemberFreezerTest {
                         Long.toString(member.pid()))
                 .start();
         try {
-            await().atMost(Duration.ofMinutes(1)).until(this::isFrozen);
+            await().until(this::isFrozen);
         } finally {
             load.toHandle().destroyForcibly(); // Process.destroyForcibly would also close its input.
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> !isFrozen());
+        await().until(() -> !isFrozen());
     }
 }

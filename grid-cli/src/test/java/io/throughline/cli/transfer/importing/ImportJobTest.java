@@ -1,5 +1,6 @@
 package io.throughline.cli.transfer.importing;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -247,7 +248,7 @@ class ImportJobTest {
                 LockSupport.parkNanos(300_000_000);
                 return behindA;
             });
-            assertThat(other.get(0)).succeedsWithin(Duration.ofSeconds(5));
+            assertThat(other.get(0)).succeedsWithin(PATIENCE);
         }
         try (ImportCheckpoint checkpoint = new ImportCheckpoint(input, "kv")) {
             assertThat(checkpoint.read(said::add)).contains(behindB);
@@ -274,7 +275,7 @@ class ImportJobTest {
 
         assertThat(run(pipe, false).written()).isEqualTo(20_000);
 
-        assertThat(writer).succeedsWithin(Duration.ofSeconds(5));
+        assertThat(writer).succeedsWithin(PATIENCE);
         assertThat(stored).hasSize(20_000);
     }
 

@@ -1,8 +1,9 @@
 package io.throughline.mapstore.feature.combining;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.Offloadable;
@@ -64,7 +65,7 @@ class CombiningTest {
 
     private static final Semaphore GATE = new Semaphore(0);
     private static final AtomicInteger PROCESSED = new AtomicInteger();
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private record Gate() implements EntryProcessor<String, String, String>, Offloadable {
         @Override
@@ -118,7 +119,7 @@ class CombiningTest {
         owner = grid.ownersOf(key).get(0);
         neighbour = Partitions.neighbourOf(owner, key);
         double before = grid.combinedWrites();
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> {
+        await().until(() -> {
             queued(() -> List.of(set(key, "0"), append("0"), append("0")));
             answers();
             return grid.combinedWrites() > before;
@@ -149,7 +150,7 @@ class CombiningTest {
         assertThat(row(neighbour)).isEqualTo("n");
         grid.members()
                 .forEach(member -> assertThat(Partitions.inMemory(member, key)).isEqualTo("cd"));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(events).containsExactly("x>a", "a>ab", "ab>c", "c>cd"));
+        await().untilAsserted(() -> assertThat(events).containsExactly("x>a", "a>ab", "ab>c", "c>cd"));
         kv.removeEntryListener(listener);
     }
 
@@ -268,7 +269,7 @@ class CombiningTest {
         String unknown = "[UNKNOWN PARTITION_MOVED]";
         assertThat(answers()).containsExactly(unknown, unknown, "null", unknown, unknown);
         assertThat(PROCESSED).hasValue(3);
-        await().atMost(PATIENCE).until(() -> "pc".equals(kv.get(key)));
+        await().until(() -> "pc".equals(kv.get(key)));
         assertThat(kv.get(neighbour)).isEqualTo("n");
     }
 
@@ -287,7 +288,7 @@ class CombiningTest {
 
     /** This stands for a long pause of the member between CallTimeouts and Hazelcast's own check. */
     static void exceedCallTimeout(Operation operation) {
-        OperationAccessor.setCallTimeout(operation, -PATIENCE.toMillis());
+        OperationAccessor.setCallTimeout(operation, -TIMEOUT.toMillis());
     }
 
     @ParameterizedTest
@@ -329,7 +330,7 @@ class CombiningTest {
         grid.database().standbyNames(SHARD, "ANY 1 (absent)");
         try {
             queued(() -> List.of(put("a"), append("b"), put("c"), append("d")));
-            await().atMost(PATIENCE).until(() -> {
+            await().until(() -> {
                 grid.database()
                         .sum(
                                 "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = current_database()");
@@ -368,7 +369,7 @@ class CombiningTest {
         assertThat(row(key)).isEqualTo("v99");
         grid.members()
                 .forEach(member -> assertThat(Partitions.inMemory(member, key)).isEqualTo("v99"));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(events).hasSize(100));
+        await().untilAsserted(() -> assertThat(events).hasSize(100));
         assertThat(events).startsWith("x>v0", "v0>v1").endsWith("v98>v99");
         kv.removeEntryListener(listener);
 
@@ -383,7 +384,7 @@ class CombiningTest {
         queued(() -> {
             List<CompletionStage<?>> sent = List.of(send(attempt("a")), send(attempt("b")), send(attempt("c")));
             Partitions.awaitOperations(owner, key, 4);
-            long future = System.currentTimeMillis() + PATIENCE.toMillis();
+            long future = System.currentTimeMillis() + TIMEOUT.toMillis();
             Partitions.onPartitionThread(owner, key, store -> {
                 store.getOffloadedOperations()
                         .forEach(operation -> OperationAccessor.setInvocationTime(operation, future));
@@ -421,7 +422,7 @@ class CombiningTest {
                 .containsExactly(
                         "null", late, "b", late, "[UNKNOWN ATTEMPT_OVERTAKEN]", "[REFUSED CLOCK_SKEW]", "null");
         assertThat(row(key)).isEqualTo("b");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(events).containsExactly("x>a", "a>b"));
+        await().untilAsserted(() -> assertThat(events).containsExactly("x>a", "a>b"));
         kv.removeEntryListener(listener);
     }
 
@@ -483,7 +484,7 @@ class CombiningTest {
             Partitions.awaitOperations(owner, key, puts.size());
             Partitions.engine(owner).getOperationService().execute(new PartitionTask(partition, () -> {
                 moving.complete(null);
-                await().atMost(PATIENCE).until(() -> grid.combinedWrites() > before);
+                await().until(() -> grid.combinedWrites() > before);
                 Partitions.markMigrating(owner, key);
             }));
             moving.join();
@@ -493,19 +494,19 @@ class CombiningTest {
 
         assertThat(answers()).containsOnly("[UNKNOWN PARTITION_MOVED]");
         assertThat(puts).allMatch(Put::fallBack);
-        await().atMost(PATIENCE).until(() -> "v5".equals(kv.get(key)));
+        await().until(() -> "v5".equals(kv.get(key)));
     }
 
     /** A resilient client's put. */
     private record Put(DirectOperation operation, SentAttempt attempt, String value) {
 
         boolean fallBack() {
-            return operation.run(attempt, new Sending(PATIENCE)).applied();
+            return operation.run(attempt, new Sending(TIMEOUT)).applied();
         }
     }
 
     private Put attempt(String value) {
-        return attempt(value, PATIENCE);
+        return attempt(value, TIMEOUT);
     }
 
     private Put attempt(String value, Duration timeout) {
@@ -567,7 +568,7 @@ class CombiningTest {
             lock.execute("SELECT FROM kv.entries WHERE key = '" + key + "' FOR UPDATE");
             int before = retries();
             queued(send);
-            await().atMost(PATIENCE).until(() -> retries() > before);
+            await().until(() -> retries() > before);
             meanwhile.run();
         }
     }
@@ -586,7 +587,7 @@ class CombiningTest {
                 () -> Partitions.engine(owner)
                         .getOperationService()
                         .execute(new PartitionTask(Partitions.of(owner, key), () -> {
-                            await().atMost(PATIENCE).until(() -> grid.combinedWrites() > before);
+                            await().until(() -> grid.combinedWrites() > before);
                             action.run();
                         })));
         Partitions.awaitOperations(owner, key, 0);
@@ -598,7 +599,7 @@ class CombiningTest {
                 .map(call -> call.handle((answer, error) -> error == null
                                 ? String.valueOf(answer)
                                 : error.toString().replaceAll("(?s).*?(\\[.*?]).*", "$1"))
-                        .orTimeout(30, TimeUnit.SECONDS)
+                        .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                         .join())
                 .toList();
     }

@@ -1,9 +1,11 @@
 package io.throughline.mapstore.feature.combining;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.IndexType;
 import com.hazelcast.config.MapConfig;
@@ -79,7 +81,7 @@ class CombiningWithFeaturesTest {
               "plain-*": {value-format: text, semantics: plain, schema: plain}
             write: {timeout: 60s}
             """;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Semaphore GATE = new Semaphore(0);
 
     /** Holds a partition's queue, so that the calls behind it form a run. */
@@ -193,7 +195,7 @@ class CombiningWithFeaturesTest {
 
         assertThat(map.keySet(Predicates.in("this", "x", "a", "b"))).isEmpty();
         assertThat(map.keySet(Predicates.equal("this", "c"))).containsExactly(1L);
-        await().atMost(PATIENCE).until(() -> "c".equals(cache.get(1L)) && "c".equals(near.get(1L)));
+        await().until(() -> "c".equals(cache.get(1L)) && "c".equals(near.get(1L)));
     }
 
     @Test
@@ -223,7 +225,7 @@ class CombiningWithFeaturesTest {
                 }))
                 .toList();
         for (FutureTask<Boolean> caller : callers) {
-            caller.get(1, TimeUnit.MINUTES);
+            resultOf(caller);
         }
 
         map.evict(1L);
@@ -393,9 +395,8 @@ class CombiningWithFeaturesTest {
                             kv.setAsync(neighbour, "a"),
                             kv.getAsync(key),
                             kv.submitToKey(key, read)));
-            await().atMost(PATIENCE)
-                    .until(() -> Partitions.onPartitionThread(
-                            member, key, store -> store.getOffloadedOperations().size() <= run.size()));
+            await().until(() -> Partitions.onPartitionThread(
+                    member, key, store -> store.getOffloadedOperations().size() <= run.size()));
             Partitions.expire(member, key);
         }
 
@@ -490,7 +491,7 @@ class CombiningWithFeaturesTest {
 
         assertThat(answers).isEqualTo(List.of("x", "a"));
         assertThat(row(name, key)).isEqualTo("b endless");
-        await().atMost(PATIENCE).until(() -> events.contains("UPDATED a>b"));
+        await().until(() -> events.contains("UPDATED a>b"));
         assertThat(events).containsExactly("UPDATED x>a", "UPDATED a>b");
     }
 
@@ -518,7 +519,7 @@ class CombiningWithFeaturesTest {
         }));
 
         assertThat(grid.combinedWrites()).isGreaterThan(before);
-        await().atMost(PATIENCE).until(() -> events.contains("UPDATED b>c"));
+        await().until(() -> events.contains("UPDATED b>c"));
         assertThat(String.join(",", events)).isEqualTo(expected);
     }
 
@@ -555,7 +556,7 @@ class CombiningWithFeaturesTest {
                     String value = "v" + hours;
                     Attempt attempt = direct.map(name, String.class)
                             .put(key, value)
-                            .attempt(PATIENCE)
+                            .attempt(TIMEOUT)
                             .attempt();
                     calls.add(client.getMap(name)
                             .setAsync(key, new AttemptEnvelope(attempt, value), hours, TimeUnit.HOURS));
@@ -608,7 +609,7 @@ class CombiningWithFeaturesTest {
     /** A member combines only after it has looked for the table's triggers. */
     private <K, V> void awaitCombining(IMap<K, V> map, K key, V value) {
         double before = grid.combinedWrites();
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> {
+        await().until(() -> {
             answers(queued(map, key, () -> List.of(map.setAsync(key, value), rewrite(map, key), rewrite(map, key))));
             return grid.combinedWrites() > before;
         });
@@ -630,7 +631,7 @@ class CombiningWithFeaturesTest {
 
     private static List<?> answers(List<CompletionStage<?>> calls) {
         return calls.stream()
-                .map(call -> call.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS))
+                .map(call -> call.toCompletableFuture().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS))
                 .map(CompletableFuture::join)
                 .toList();
     }

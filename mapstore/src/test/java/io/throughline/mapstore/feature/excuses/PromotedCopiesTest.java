@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.excuses;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
@@ -48,9 +48,8 @@ class PromotedCopiesTest {
             statement.execute("BEGIN; LOCK TABLE throughline.backup_claim");
 
             grid.kill(killed);
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> inherited.stream()
-                            .allMatch(key -> grid.ownersOf(key).size() == 1));
+            await().until(() ->
+                    inherited.stream().allMatch(key -> grid.ownersOf(key).size() == 1));
 
             assertThat(inherited).extracting(kv::get).containsOnly("new");
             assertThat(own).extracting(kv::get).containsOnly("old");
@@ -80,8 +79,7 @@ class PromotedCopiesTest {
             backups.forEach(backup -> await().until(() -> backup.trySetMigratingFlag(partition)));
             // Not so if another backup overtakes the held one, as an eviction by the starting feed may. So the write is
             // repeated.
-            await().pollDelay(Duration.ZERO)
-                    .pollInterval(Duration.ofSeconds(1))
+            await().pollInterval(Duration.ofSeconds(1))
                     .atMost(Duration.ofSeconds(20))
                     .until(() -> {
                         var unused = kept.setAsync(key, "old");

@@ -1,11 +1,11 @@
 package io.throughline.mapstore.feature.expiry;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
@@ -33,7 +33,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ class EntryTtlTest {
             """;
 
     /** An event is lost if its batch's answer is given up on, which must not happen just because the machine stalls. */
-    private static final String PATIENCE = """
+    private static final String PATIENT = """
             connections: {socket-timeout: 25s}
             write: {timeout: 50s}
             read: {timeout: 50s}
@@ -82,7 +81,7 @@ class EntryTtlTest {
         grid = EmbeddedGrid.start(
                 database,
                 2,
-                yaml -> PATIENCE + yaml + MAPS,
+                yaml -> PATIENT + yaml + MAPS,
                 config -> config.addMapConfig(new MapConfig("carts-*")
                         .setTimeToLiveSeconds(2)
                         .setBackupCount(2)
@@ -99,7 +98,7 @@ class EntryTtlTest {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofMinutes(2));
+        return await();
     }
 
     private List<String> query(String sql) {

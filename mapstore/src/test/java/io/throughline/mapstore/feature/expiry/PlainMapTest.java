@@ -1,11 +1,11 @@
 package io.throughline.mapstore.feature.expiry;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -80,7 +80,7 @@ class PlainMapTest {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(20));
+        return await().pollInterval(Duration.ofMillis(20));
     }
 
     private static String table(IMap<?, ?> map) {
@@ -366,7 +366,7 @@ class PlainMapTest {
         });
         long end = System.nanoTime() + SECONDS.toNanos(6);
         try {
-            await().atMost(Duration.ofMinutes(3)).until(() -> {
+            await().until(() -> {
                 for (String key : "abcdefghijkl".split("", 0)) {
                     Long last = used.put(key, System.nanoTime());
                     if (map.get(key) == null) {

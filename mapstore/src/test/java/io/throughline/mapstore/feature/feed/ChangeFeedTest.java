@@ -1,11 +1,11 @@
 package io.throughline.mapstore.feature.feed;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.feature.feed.KeptEntryWaits.TTL_MILLIS;
 import static io.throughline.mapstore.feature.feed.KeptEntryWaits.awaitKept;
 import static io.throughline.mapstore.feature.feed.KeptEntryWaits.endOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class ChangeFeedTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String KEPT = "outside-writes: seen-at-once, keep-for: 1h";
 
     private static final String MAPS = "  words: {value-format: text, " + KEPT + "}\n"
@@ -116,7 +116,7 @@ class ChangeFeedTest {
     }
 
     private static <K> void awaitValue(IMap<K, ?> map, K key, @Nullable Object value) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> Objects.equals(map.get(key), value));
+        await().pollInterval(Duration.ofMillis(10)).until(() -> Objects.equals(map.get(key), value));
     }
 
     private void onBothShards(String sql) {
@@ -157,7 +157,7 @@ class ChangeFeedTest {
                 UPDATE carts.entries SET value = 'new'""");
         try (DirectGrid shards =
                 DirectGrid.open(Throughline.of(member).orElseThrow().config(), new SimpleMeterRegistry())) {
-            shards.map("words", String.class).put("direct", "new").run(null, new Sending(PATIENCE));
+            shards.map("words", String.class).put("direct", "new").run(null, new Sending(TIMEOUT));
         }
 
         keys.forEach(key -> awaitValue(words, key, key.equals("deleted") ? null : "new"));
@@ -171,8 +171,7 @@ class ChangeFeedTest {
     void rows_with_composite_keys_are_in_memory_from_the_start() {
         IMap<String, HazelcastJsonValue> preloaded = member.getMap("preloaded");
 
-        await().atMost(PATIENCE)
-                .until(() -> IntStream.range(0, 70).allMatch(n -> endOf(preloaded, CompositeKey.of(n % 7, n / 7)) > 0));
+        await().until(() -> IntStream.range(0, 70).allMatch(n -> endOf(preloaded, CompositeKey.of(n % 7, n / 7)) > 0));
     }
 
     /** The trigger prints the key in the writer's session. */
@@ -269,10 +268,9 @@ class ChangeFeedTest {
 
         shop.execute("ALTER TABLE shop.switched DISABLE TRIGGER throughline_delete");
         try {
-            await().atMost(PATIENCE)
-                    .until(() -> feeds().filter(feed -> feed.problem().contains("\"switched\" are missing"))
-                                    .count()
-                            == 2);
+            await().until(() -> feeds().filter(feed -> feed.problem().contains("\"switched\" are missing"))
+                            .count()
+                    == 2);
             assertThat(switched.get(1)).isNotNull();
             shop.execute("DELETE FROM shop.switched");
             awaitValue(switched, 1, null);
@@ -289,7 +287,7 @@ class ChangeFeedTest {
 
         try (Connection blocker = shop.begin("LOCK throughline.change")) {
             long stopped = System.currentTimeMillis();
-            await().atMost(PATIENCE).until(() -> {
+            await().until(() -> {
                 long end = Math.max(endOf(parents, 4), endOf(parents, 6));
                 assertThat(end).isLessThanOrEqualTo(stopped + TTL_MILLIS);
                 return end == 0;
@@ -322,7 +320,7 @@ class ChangeFeedTest {
         hasHiddenWrites = true;
 
         // On a stalled machine the entry can end before it is sampled, so the write is repeated.
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             assertThat(hidden.get(1)).isNotNull();
             shop.execute("SET session_replication_role = replica; UPDATE shop.hidden SET name = name || '!'");
             return mismatches() > 0;
@@ -337,7 +335,7 @@ class ChangeFeedTest {
         brief.set("a", "1");
         words.set("short", "1", 2, TimeUnit.SECONDS);
 
-        await().atMost(PATIENCE).until(() -> endOf(brief, "a") == 0 && endOf(words, "short") == 0);
+        await().until(() -> endOf(brief, "a") == 0 && endOf(words, "short") == 0);
         assertThatThrownBy(() -> words.putTransient("b", "1", 0, TimeUnit.SECONDS))
                 .hasMessageContaining("has keep-for");
     }
@@ -368,7 +366,7 @@ class ChangeFeedTest {
         String key = grid.keyOn(owner, Shop.SHARD);
 
         try (Connection blocker = shop.begin("LOCK throughline.change")) {
-            await().atMost(PATIENCE).until(() -> {
+            await().until(() -> {
                 watched.set(key, "old", 1, TimeUnit.HOURS);
                 return endOf(watched, key) > 0;
             });

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.feed;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.mapstore.config.GridConfig;
@@ -97,13 +97,13 @@ class ChangeReaderTest {
             reader.purge(Duration.ofHours(1));
             assertThat(shop.query(NOTES)).containsExactly("2");
             // A transaction of another test on this server can hold the purge back.
-            await().atMost(Duration.ofMinutes(2)).until(() -> {
+            await().until(() -> {
                 reader.poll(MEMBER);
                 reader.purge(Duration.ZERO);
                 return shop.query(NOTES).equals(List.of("0"));
             });
 
-            await().atMost(Duration.ofMinutes(2)).until(() -> {
+            await().until(() -> {
                 shop.execute("SELECT setval('throughline.change_read_at', 1)");
                 return !reader.poll(MEMBER).complete();
             });

@@ -1,18 +1,16 @@
 package io.throughline.mapstore.feature.feed;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.EntryView;
 import com.hazelcast.map.IMap;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Tells from an entry's end whether a lease prolongs it. */
 final class KeptEntryWaits {
 
     static final long TTL_MILLIS = 5_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private KeptEntryWaits() {}
 
@@ -25,7 +23,7 @@ final class KeptEntryWaits {
     /** Waits until the entry is in memory with a later end than its time to live would give it. */
     static <K> void awaitKept(IMap<K, ?> map, K key) {
         AtomicLong loaded = new AtomicLong();
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             long end = endOf(map, key);
             if (end == 0 || loaded.get() == 0) {
                 assertThat(map.get(key)).isNotNull();

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.feature.feed;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.feature.feed.KeptEntryWaits.TTL_MILLIS;
 import static io.throughline.mapstore.feature.feed.KeptEntryWaits.awaitKept;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -18,7 +18,6 @@ import io.throughline.mapstore.fixture.Shop;
 import io.throughline.mapstore.migration.SchemaMigration;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 class KeptFailoverTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int UPDATED = 1;
     private static final int DELETED = 2;
 
@@ -58,14 +56,12 @@ class KeptFailoverTest {
             CompletableFuture<Void> failover =
                     CompletableFuture.runAsync(() -> shards.promote(shards.shard(Shop.SHARD)));
             try {
-                await().atMost(PATIENCE).until(() -> System.currentTimeMillis() > bound);
+                await().until(() -> System.currentTimeMillis() > bound);
                 // A get may fail while the shard has no primary. A stale answer ends the test at once.
-                await().atMost(PATIENCE)
-                        .ignoreExceptionsInstanceOf(HazelcastException.class)
-                        .until(() -> {
-                            assertThat(items.get(UPDATED)).isEqualTo(Shop.json("{'id':1,'name':'new'}"));
-                            return failover.isDone();
-                        });
+                await().ignoreExceptionsInstanceOf(HazelcastException.class).until(() -> {
+                    assertThat(items.get(UPDATED)).isEqualTo(Shop.json("{'id':1,'name':'new'}"));
+                    return failover.isDone();
+                });
             } finally {
                 failover.join();
             }
@@ -75,7 +71,7 @@ class KeptFailoverTest {
             assertThat(items.get(DELETED)).isNull();
 
             shop.execute("DELETE FROM shop.items");
-            await("the feed of the new primary").atMost(PATIENCE).until(() -> items.get(UPDATED) == null);
+            await("the feed of the new primary").until(() -> items.get(UPDATED) == null);
             assertThat(Throughline.of(grid.member(0)).orElseThrow().changeFeeds())
                     .as("the sampler has had nothing to repair")
                     .isNotEmpty()
@@ -107,7 +103,7 @@ class KeptFailoverTest {
         try (Connection writer = shop.begin(change)) {
             // The lock waits for the writer, and the feed's next poll waits behind the lock.
             new Thread(blocker, "blocker").start();
-            await().atMost(PATIENCE).until(() -> !shop.query("""
+            await().until(() -> !shop.query("""
                     SELECT pid FROM pg_stat_activity
                     WHERE datname = current_database() AND application_name = 'throughline feed' AND wait_event_type = 'Lock'""").isEmpty());
             writer.commit();

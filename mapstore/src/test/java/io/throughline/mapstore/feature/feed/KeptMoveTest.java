@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.feed;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.feature.feed.KeptEntryWaits.awaitKept;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.core.HazelcastInstance;
@@ -18,7 +18,6 @@ import io.throughline.mapstore.table.ChangeNotes;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -33,8 +32,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("soak")
 class KeptMoveTest {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private GridDatabase database;
     private EmbeddedGrid grid;
@@ -76,7 +73,7 @@ class KeptMoveTest {
             move(key, "shard-2", "shard-1");
             database.execute("shard-1", update(key));
 
-            await().atMost(PATIENCE).until(() -> near.get(key), "new"::equals);
+            await().until(() -> near.get(key), "new"::equals);
             awaitKept(words, key);
         } finally {
             client.shutdown();
@@ -96,7 +93,7 @@ class KeptMoveTest {
             second.rollback();
         }
 
-        await().atMost(PATIENCE).until(() -> words.get(key), "new"::equals);
+        await().until(() -> words.get(key), "new"::equals);
     }
 
     @Test
@@ -106,7 +103,7 @@ class KeptMoveTest {
             move(key, "shard-1", "shard-2");
             database.execute("shard-2", ChangeNotes.OF_MEMBER + ";" + update(key));
 
-            await().atMost(PATIENCE).until(() -> words.get(key), "new"::equals);
+            await().until(() -> words.get(key), "new"::equals);
             receiver.rollback();
         }
         move(key, "shard-2", "shard-1");
@@ -124,9 +121,9 @@ class KeptMoveTest {
             receiver.rollback();
         }
         try {
-            await().atMost(PATIENCE).until(() -> "new".equals(cache.get(key)));
+            await().until(() -> "new".equals(cache.get(key)));
             database.execute("shard-2", "DELETE FROM plain.entries");
-            await().atMost(PATIENCE).until(cache::isEmpty);
+            await().until(cache::isEmpty);
         } finally {
             move(key, "shard-2", "shard-1");
         }

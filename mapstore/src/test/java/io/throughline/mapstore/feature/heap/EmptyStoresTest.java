@@ -1,7 +1,8 @@
 package io.throughline.mapstore.feature.heap;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.IndexType;
 import com.hazelcast.core.HazelcastInstance;
@@ -16,7 +17,6 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.shared.PartitionTask;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -103,7 +103,7 @@ class EmptyStoresTest {
 
             assertThat(List.of("filled", "locked", "indexed", "near", "kv")).allMatch(map -> hasStore(owner, map));
             held.letGo();
-            write.get(30, TimeUnit.SECONDS);
+            resultOf(write);
         } finally {
             client.shutdown();
         }
@@ -165,11 +165,10 @@ class EmptyStoresTest {
         assertThat(hasStore(member, map)).isTrue();
         EmptyStores stores = new EmptyStores(Partitions.engine(member), name -> true, (RetainedStatistics)
                 maps(member).getLocalMapStatsProvider());
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> onPartition(member, () -> {
-                    stores.drop(partition);
-                    return !hasStore(member, map);
-                }));
+        await().until(() -> onPartition(member, () -> {
+            stores.drop(partition);
+            return !hasStore(member, map);
+        }));
     }
 
     private long version(HazelcastInstance member, String map) {

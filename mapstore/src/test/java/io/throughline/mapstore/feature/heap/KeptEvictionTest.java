@@ -1,7 +1,7 @@
 package io.throughline.mapstore.feature.heap;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -10,7 +10,6 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.heap.HeapLimits;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,7 @@ class KeptEvictionTest {
             List<String> writtenFirst = keys.subList(0, 20);
 
             // A lease that begins meanwhile drops all entries, so the test may need a second try.
-            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 keys.forEach(key -> map.set(key, "value"));
                 writtenFirst.forEach(map::get);
 

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.heap;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.Counter;
@@ -11,7 +11,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.heap.HeapLimits;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -58,7 +57,7 @@ class PlainCopiesTest {
                 HeapLimits.ofThisJvm(1),
                 evicted,
                 partition -> {});
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             double before = evicted.count();
             map.set("large", "value");
             eviction.shrink(new EarlyEviction.Held(2, 0, 0), 0);
@@ -71,7 +70,7 @@ class PlainCopiesTest {
     void the_change_feed_keeps_the_row() {
         map.set("changed", "old");
         onShards("UPDATE notes.entries SET value = 'new' WHERE key = 'changed'");
-        await().atMost(Duration.ofMinutes(1)).until(() -> !"old".equals(map.get("changed")));
+        await().until(() -> !"old".equals(map.get("changed")));
         assertThat(map.get("changed")).isEqualTo("new");
     }
 

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.inventory;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
 @Tag("slow")
 class InventoryTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String MAPS = """
       "app-*": {value-format: text, semantics: plain, schema: app}
     undeclared-maps: memory
@@ -126,7 +126,7 @@ class InventoryTest {
     }
 
     private List<Structure> named(String name) {
-        return GridInventory.all(client, PATIENCE).structures().stream()
+        return GridInventory.all(client, TIMEOUT).structures().stream()
                 .filter(one -> one.name().equals(name))
                 .toList();
     }
@@ -158,7 +158,7 @@ class InventoryTest {
         assertThat(client.getQueue("empty").poll()).isNull();
         assertThat(client.getPNCounter("only read").get()).isZero();
 
-        Inventory found = GridInventory.memoryOnly(client, PATIENCE);
+        Inventory found = GridInventory.memoryOnly(client, TIMEOUT);
 
         assertThat(found.gaps()).isEmpty();
         assertThat(found.structures())
@@ -176,7 +176,7 @@ class InventoryTest {
                         tuple(Kind.CARDINALITY_ESTIMATOR, "visitors", 1L),
                         tuple(Kind.SCHEDULED_EXECUTOR, "later", 3L),
                         tuple(Kind.DURABLE_EXECUTOR, "work", 1L));
-        assertThat(GridInventory.all(grid.member(1), PATIENCE).structures())
+        assertThat(GridInventory.all(grid.member(1), TIMEOUT).structures())
                 .extracting(Structure::name, Structure::storage)
                 .contains(
                         tuple("kv", Storage.CACHE),
@@ -191,7 +191,7 @@ class InventoryTest {
         IMap<String, String> map = client.getMap("app-read");
         assertThat(map.get("absent")).isNull();
         assertThat(named("app-read")).extracting(Structure::calls).containsExactly(new Calls(1, 0, 0, 1));
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             map.set("k", "v");
             map.get("k");
             assertThat(named("app-read"))
@@ -208,7 +208,7 @@ class InventoryTest {
         assertThat(named("gone")).hasSize(2);
         client.getMap("gone").destroy();
         client.getQueue("gone").destroy();
-        await().atMost(PATIENCE).until(() -> named("gone"), List::isEmpty);
+        await().until(() -> named("gone"), List::isEmpty);
         assertThat(client.getDistributedObjects())
                 .noneMatch(object -> object.getName().equals("gone"));
 
@@ -234,7 +234,7 @@ class InventoryTest {
         var unused = client.getExecutorService("throughline-inventory").submitToMember(new Waiting("stall"), stalled);
         Waiting.gate("stall reached").await();
         try {
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 Inventory found = GridInventory.memoryOnly(client, Duration.ofMillis(500));
                 assertThat(found.gaps())
                         .containsExactly("the member at 127.0.0.1:"
@@ -259,7 +259,7 @@ class InventoryTest {
                 "INSERT INTO documents.entries (key, partition, written_at, value) SELECT n, 0, now(), '1' FROM generate_series(1, 40) n");
         InventorySource source = InventorySource.of(grid.member(0));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             Map<String, Long> rows = source.estimatedRows("shard-1");
             assertThat(rows).containsEntry("app-o'clock", 7L).containsEntry("documents", 40L);
             assertThat(rows.getOrDefault("app-large", 0L) + rows.getOrDefault("app-middle", 0L))
@@ -273,14 +273,13 @@ class InventoryTest {
     @Test
     @Order(6)
     void the_log_names_a_structure_once_and_stops_at_a_hundred() {
-        await().atMost(PATIENCE).until(() -> lines.toString().contains("queue 'jobs'"));
+        await().until(() -> lines.toString().contains("queue 'jobs'"));
         IntStream.range(0, 400)
                 .forEach(number -> grid.member(0).getSet("many-" + number).add("v"));
 
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(lines)
-                        .filteredOn(line -> line.contains("no further structures"))
-                        .hasSize(2));
+        await().untilAsserted(() -> assertThat(lines)
+                .filteredOn(line -> line.contains("no further structures"))
+                .hasSize(2));
         assertThat(lines.toString()).containsOnlyOnce("queue 'jobs'").doesNotContain("'kv'", "'own'", "'empty'");
         assertThat(Pattern.compile("'many-").matcher(lines.toString()).results())
                 .hasSizeLessThan(200);
@@ -293,8 +292,7 @@ class InventoryTest {
         client.shutdown();
         grid.shutDown(grid.member(1));
         assertThat(lines).noneMatch(line -> line.startsWith("The last member stops"));
-        await().atMost(PATIENCE)
-                .until(() -> grid.member(0).getCluster().getMembers().size() == 1);
+        await().until(() -> grid.member(0).getCluster().getMembers().size() == 1);
 
         grid.shutDown(grid.member(0));
 

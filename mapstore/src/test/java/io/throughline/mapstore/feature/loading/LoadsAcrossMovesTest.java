@@ -1,7 +1,8 @@
 package io.throughline.mapstore.feature.loading;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.listener.EntryLoadedListener;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class LoadsAcrossMovesTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int PARTITIONS = 8;
     private static final String MAPS =
             "  early: {value-format: text, initial-load: all}\npartitions: " + PARTITIONS + "\n";
@@ -67,7 +68,7 @@ class LoadsAcrossMovesTest {
         StepwiseMove move = new StepwiseMove(database, List.of(0), "shard-1", "shard-2").decide();
         grid = EmbeddedGrid.start(database, 1, yaml -> yaml + MAPS);
         member = Throughline.of(grid.member(0)).orElseThrow();
-        await().atMost(PATIENCE).until(() -> member.initialLoads().stream().anyMatch(LoadProgress::ended));
+        await().until(() -> member.initialLoads().stream().anyMatch(LoadProgress::ended));
         move.publish().cleanUp();
     }
 
@@ -114,7 +115,7 @@ class LoadsAcrossMovesTest {
                 config.database().name(), config.database().credentials(), config.connections(), "test");
         List<ShardPool> pools = config.shards().stream()
                 .map(shard -> new ShardPool(
-                        shard.name(), connections.primaryOf(shard), 1, 1, PATIENCE, new SimpleMeterRegistry()))
+                        shard.name(), connections.primaryOf(shard), 1, 1, TIMEOUT, new SimpleMeterRegistry()))
                 .toList();
         LiveRoutes routes = new LiveRoutes(known, Map.of());
         KeySources sources = new KeySources(pools, routes, shard -> routes.learn(placementOn(shard)));
@@ -124,11 +125,11 @@ class LoadsAcrossMovesTest {
             return false;
         });
         try (MapLoads loads =
-                new MapLoads(internals, name -> Tables.of(config.map(name).orElseThrow()), sources, PATIENCE, memory)) {
+                new MapLoads(internals, name -> Tables.of(config.map(name).orElseThrow()), sources, TIMEOUT, memory)) {
             loads.loadAtStart(map, InitialLoad.ALL);
-            await().atMost(PATIENCE).until(() -> loads.progress().get(0).ended());
+            await().until(() -> loads.progress().get(0).ended());
             assertThat(loads.progress()).containsExactly(new LoadProgress(map, KEYS.size(), 100, true, ""));
-            await().atMost(PATIENCE).until(() -> loaded, Set.copyOf(KEYS)::equals);
+            await().until(() -> loaded, Set.copyOf(KEYS)::equals);
         } finally {
             pools.forEach(ShardPool::close);
         }

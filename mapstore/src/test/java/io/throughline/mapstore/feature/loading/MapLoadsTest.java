@@ -1,9 +1,9 @@
 package io.throughline.mapstore.feature.loading;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
@@ -69,13 +69,13 @@ class MapLoadsTest {
             lock.execute("LOCK TABLE kv.entries IN ACCESS EXCLUSIVE MODE");
             grid = start(2, ", initial-load: all");
             kv = grid.kv();
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(kv.size()).isEqualTo(rowsOn("shard-1"));
                 assertThat(initialLoad().remark()).startsWith("shard-2: ");
             });
             assertThat(initialLoad().ended()).isFalse();
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> initialLoad().ended());
+        await().until(() -> initialLoad().ended());
     }
 
     private static EmbeddedGrid start(int members, String ofKv) {
@@ -157,8 +157,7 @@ class MapLoadsTest {
         kv.evictAll();
         withLoads(Duration.ofSeconds(15), loads -> {
             loads.loadAtStart("kv", InitialLoad.RECENT);
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> loads.progress().get(0).ended());
+            await().until(() -> loads.progress().get(0).ended());
         });
         assertThat(kv.keySet())
                 .hasSizeLessThan(ROWS / 2)
@@ -176,9 +175,8 @@ class MapLoadsTest {
             lock.execute("LOCK TABLE kv.entries IN ACCESS EXCLUSIVE MODE");
             withLoads(Duration.ofMillis(100), loads -> {
                 loads.load("kv", true);
-                await().atMost(Duration.ofMinutes(1))
-                        .untilAsserted(() -> assertThatThrownBy(() -> loads.isLoaded("kv"))
-                                .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE] load of map 'kv' (shard-1)"));
+                await().untilAsserted(() -> assertThatThrownBy(() -> loads.isLoaded("kv"))
+                        .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE] load of map 'kv' (shard-1)"));
                 assertThat(loads.isLoaded("kv")).as("told once").isTrue();
             });
             assertThat(kv.keySet()).contains("key-1");

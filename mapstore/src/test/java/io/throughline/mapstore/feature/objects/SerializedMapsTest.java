@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.objects;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.Config;
@@ -57,7 +57,6 @@ class SerializedMapsTest {
               labels: {key-format: any, value-format: text}
             """;
     private static final List<String> SHARDS = List.of("shard-1", "shard-2");
-    private static final Duration SOON = Duration.ofMinutes(1);
 
     private static void settings(Config config) {
         config.getMapConfig("refreshed").setTimeToLiveSeconds(2).setPerEntryStatsEnabled(true);
@@ -180,11 +179,11 @@ class SerializedMapsTest {
             });
             map.evictAll();
             assertThat(map.remove(key)).isEqualTo(new Coupon("committed"));
-            await().atMost(SOON).until(() -> {
+            await().until(() -> {
                 map.loadAll(false);
                 return map.size() == orders.size() - 1;
             });
-            await().atMost(SOON).until(() -> {
+            await().until(() -> {
                 map.loadAll(false);
                 map.clear();
                 return database.sum("SELECT count(*) FROM objects.entries") == 0;
@@ -198,10 +197,8 @@ class SerializedMapsTest {
                 counters.evictAll();
                 counters.executeOnKeys(Set.of(5L), new Count());
                 counters.evictAll();
-                await().atMost(SOON)
-                        .until(() -> record("counter", 2).equals(counters.get(5L))
-                                && counters.keySet(Predicates.equal("number", 2))
-                                        .equals(Set.of(5L)));
+                await().until(() -> record("counter", 2).equals(counters.get(5L))
+                        && counters.keySet(Predicates.equal("number", 2)).equals(Set.of(5L)));
             }
         });
     }
@@ -231,7 +228,7 @@ class SerializedMapsTest {
             watched.putAll(Map.of(1, new Coupon("one"), 2, new Unlinked(1)));
             watched.evict(1);
             assertThat(watched.get(1)).isEqualTo(new Coupon("one"));
-            await().atMost(SOON).until(() -> {
+            await().until(() -> {
                 watched.delete(3);
                 watched.set(3, record("matching", 1));
                 return !added.isEmpty();
@@ -248,7 +245,7 @@ class SerializedMapsTest {
             map.set(key, new Coupon("kept"));
 
             // A refresh keeps the record, and with it its hits. After an expiry they would begin again.
-            await().atMost(SOON).pollInterval(Duration.ofMillis(100)).until(() -> {
+            await().pollInterval(Duration.ofMillis(100)).until(() -> {
                 assertThat(map.get(key)).isEqualTo(new Coupon("kept"));
                 var view = map.getEntryView(key);
                 return view != null && view.getHits() > 25;
@@ -306,7 +303,7 @@ class SerializedMapsTest {
                 .build();
         onGrid(database, 1, client -> {
             client.getMap("customers").setAll(Map.of(1L, first, 2L, record("kept", 2)));
-            await().atMost(SOON).until(() -> database.sum("SELECT count(*) FROM throughline.compact_schema") == 4);
+            await().until(() -> database.sum("SELECT count(*) FROM throughline.compact_schema") == 4);
         });
         database.execute("shard-1", "DELETE FROM throughline.compact_schema");
         database.execute(
@@ -316,14 +313,13 @@ class SerializedMapsTest {
             IMap<Long, Object> map = client.getMap("customers");
             assertThatThrownBy(() -> map.get(1L)).hasMessageContaining("[REFUSED SCHEMA_MISSING]");
             assertThat(map.get(2L)).isEqualTo(record("kept", 2));
-            await().atMost(SOON)
-                    .until(() -> database.query("shard-1", "SELECT type_name FROM throughline.compact_schema")
-                            .equals(List.of("kept")));
+            await().until(() -> database.query("shard-1", "SELECT type_name FROM throughline.compact_schema")
+                    .equals(List.of("kept")));
 
             database.execute(
                     "shard-2", "UPDATE throughline.compact_schema SET type_name = 'customer' WHERE type_name = 'x'");
-            await().atMost(SOON).ignoreExceptions().until(() -> first.equals(map.get(1L)));
-            await().atMost(SOON).until(() -> database.sum("SELECT count(*) FROM throughline.compact_schema") == 4);
+            await().ignoreExceptions().until(() -> first.equals(map.get(1L)));
+            await().until(() -> database.sum("SELECT count(*) FROM throughline.compact_schema") == 4);
         });
     }
 
@@ -339,7 +335,7 @@ class SerializedMapsTest {
             assertThat(database.sum("SELECT count(*) FROM customers.entries")).isZero();
 
             database.execute("shard-2", "ALTER TABLE throughline.compact_schema DROP CONSTRAINT refuse");
-            await().atMost(SOON).ignoreExceptions().untilAsserted(() -> map.set(1L, record("new", 1)));
+            await().ignoreExceptions().untilAsserted(() -> map.set(1L, record("new", 1)));
             assertThat(database.sum("SELECT count(*) FROM throughline.compact_schema"))
                     .isEqualTo(1);
         });

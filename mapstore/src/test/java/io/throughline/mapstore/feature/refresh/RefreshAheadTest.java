@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.refresh;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
@@ -110,7 +110,7 @@ class RefreshAheadTest {
         String key = newKey("hot");
         kv.set(key, "v");
         // Where a busy machine keeps the test from reading for too long, it expires: then it is read for longer.
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
+        await().until(() -> {
             double loaded = loads();
             double refreshed = refreshes();
             long begin = System.nanoTime();
@@ -132,7 +132,7 @@ class RefreshAheadTest {
         String key = newKey("cold");
         kv.set(key, "v");
         double refreshed = refreshes();
-        await().atMost(Duration.ofMinutes(1)).until(() -> kv.getEntryView(key) == null);
+        await().until(() -> kv.getEntryView(key) == null);
         assertThat(refreshes()).isEqualTo(refreshed);
     }
 
@@ -165,13 +165,12 @@ class RefreshAheadTest {
             gets = grid.keysOn(owner, SHARD, "absent-", 40).stream()
                     .map(absent -> kv.getAsync(absent).toCompletableFuture())
                     .toList();
-            await().atMost(Duration.ofMinutes(1))
-                    .until(() -> grid.meters()
-                                    .get("throughline.queue.waiting")
-                                    .tags("shard", SHARD, "lane", "load")
-                                    .gauge()
-                                    .value()
-                            > 16);
+            await().until(() -> grid.meters()
+                            .get("throughline.queue.waiting")
+                            .tags("shard", SHARD, "lane", "load")
+                            .gauge()
+                            .value()
+                    > 16);
             Data data = engine(owner).toData(key);
             readNearItsEnd(store(owner, data), data);
             assertThat(refreshes("dropped")).isEqualTo(1);
@@ -283,7 +282,7 @@ class RefreshAheadTest {
         String key = newKey("other");
         kv.set(key, "before");
         HazelcastInstance backup = grid.member(1);
-        await().atMost(Duration.ofMinutes(1)).until(() -> !inMemory(backup, key).isEmpty());
+        await().until(() -> !inMemory(backup, key).isEmpty());
         Queue<String> events = new ConcurrentLinkedQueue<>();
         var listener = kv.addEntryListener(new Listener(events), key, true);
 
@@ -299,8 +298,7 @@ class RefreshAheadTest {
         });
 
         assertThat(kv.get(key)).isEqualTo("after");
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(events).containsExactly("EXPIRED null", "LOADED after"));
+        await().untilAsserted(() -> assertThat(events).containsExactly("EXPIRED null", "LOADED after"));
         await().atMost(Duration.ofSeconds(5)).until(() -> inMemory(backup, key).isEmpty());
         kv.removeEntryListener(listener);
     }
@@ -368,8 +366,8 @@ class RefreshAheadTest {
                 proxy.cutAfter(Direction.TO_SERVER, 0);
 
                 assertThat(alone.kv().get(key)).isEqualTo("v");
-                assertThatThrownBy(() -> await().atMost(Duration.ofMinutes(1))
-                                .until(() -> !"v".equals(alone.kv().get(key))))
+                assertThatThrownBy(
+                                () -> await().until(() -> !"v".equals(alone.kv().get(key))))
                         .hasMessageContaining("[REFUSED SHARD_UNAVAILABLE] load of key '" + key + "'");
                 proxy.refuseNew(false); // so that the member can leave
             }

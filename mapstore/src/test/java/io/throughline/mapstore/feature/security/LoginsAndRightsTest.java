@@ -1,10 +1,10 @@
 package io.throughline.mapstore.feature.security;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.SecureDatabase.passwordOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -72,7 +72,7 @@ import org.slf4j.MarkerFactory;
 class LoginsAndRightsTest {
 
     private static final String DENIED = "[REFUSED ACCESS_DENIED]";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<HazelcastInstance> clients = new ArrayList<>();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -137,7 +137,7 @@ class LoginsAndRightsTest {
             config.getSecurityConfig().setUsernamePasswordIdentityConfig(user, passwordOf(user));
             config.getConnectionStrategyConfig()
                     .getConnectionRetryConfig()
-                    .setClusterConnectTimeoutMillis(PATIENCE.toMillis());
+                    .setClusterConnectTimeoutMillis(TIMEOUT.toMillis());
         });
         clients.add(client);
         return client;
@@ -166,7 +166,7 @@ class LoginsAndRightsTest {
     }
 
     private static void eventually(ThrowingRunnable check) {
-        await().atMost(PATIENCE).untilAsserted(check);
+        await().untilAsserted(check);
     }
 
     /** Shows that a call needs exactly the grant that its denial names. */
@@ -252,7 +252,7 @@ class LoginsAndRightsTest {
         admin.getMap("blobs");
         admin.getMap("kv");
         admin.getExecutorService("own-tasks");
-        GridInventory.all(admin, PATIENCE);
+        GridInventory.all(admin, TIMEOUT);
         admin.getTopic("throughline-fallbacks");
         HazelcastInstance client = clientOf(
                 secure.addUser("lister", "SELECT ON kv.entries"),
@@ -265,7 +265,7 @@ class LoginsAndRightsTest {
                 .extracting(DistributedObject::getName)
                 .contains("foreign-news", "blobs", "own-tasks")
                 .noneMatch(name -> name.startsWith("throughline-"));
-        assertThat(GridInventory.all(admin, PATIENCE).gaps()).isEmpty();
+        assertThat(GridInventory.all(admin, TIMEOUT).gaps()).isEmpty();
     }
 
     @ParameterizedTest

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -14,7 +14,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,7 +29,6 @@ class InterruptedCallsTest {
 
     private static final String SHARD = "shard-1";
     private static final String STORED = "whole-map-calls: stored\npartitions: 23\n";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** Several fetches of a cursor. */
     private static final int ROWS = 2_000;
@@ -80,12 +78,12 @@ class InterruptedCallsTest {
             Runnable look = () -> onStandby.set(standbys.stream()
                     .anyMatch(
                             node -> !database.query(node, "SELECT pid" + SCANS).isEmpty()));
-            await().atMost(PATIENCE).until(() -> {
+            await().until(() -> {
                 assertThat(grid.kv().values(atFirstEntry(look))).hasSize(ROWS);
                 return onStandby.get();
             });
 
-            await().atMost(PATIENCE).until(() -> {
+            await().until(() -> {
                 Predicate<String, String> broken = atFirstEntry(() -> {
                     look.run();
                     throw new NoClassDefFoundError("the predicate's helper");
@@ -97,10 +95,9 @@ class InterruptedCallsTest {
             assertThat(onStandby).as("the failed scan's transaction is open").isFalse();
 
             replay.accept("pause");
-            await().atMost(PATIENCE)
-                    .until(() -> standbys.stream()
-                            .allMatch(node -> database.query(node, "SELECT pg_get_wal_replay_pause_state()")
-                                    .contains("paused")));
+            await().until(() -> standbys.stream()
+                    .allMatch(node -> database.query(node, "SELECT pg_get_wal_replay_pause_state()")
+                            .contains("paused")));
             grid.kv().set(grid.keyOn(grid.member(0), SHARD), "new");
 
             assertThat(grid.kv().size()).isEqualTo(ROWS + 1);
@@ -122,15 +119,13 @@ class InterruptedCallsTest {
             try (HeldRow row = HeldRow.of(database, SHARD, key)) {
                 call = CompletableFuture.runAsync(
                         () -> map.executeOnEntries(new AppendX()), task -> new Thread(task).start());
-                await().atMost(PATIENCE)
-                        .until(() -> !database.query(
-                                        SHARD,
-                                        "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%INSERT INTO \"kv\".entries%'")
-                                .isEmpty());
+                await().until(() -> !database.query(
+                                SHARD,
+                                "SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE '%INSERT INTO \"kv\".entries%'")
+                        .isEmpty());
                 CompletableFuture<?> killed =
                         CompletableFuture.runAsync(() -> grid.kill(owner), task -> new Thread(task).start());
-                await().atMost(PATIENCE)
-                        .until(() -> grid.member(0).getCluster().getMembers().size() == 2);
+                await().until(() -> grid.member(0).getCluster().getMembers().size() == 2);
                 row.letGo();
                 killed.join();
             }

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.impl.proxy.ClientMapProxy;
 import com.hazelcast.config.MapConfig;
@@ -91,7 +91,7 @@ class PlainWholeMapTest {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(20));
+        return await().pollInterval(Duration.ofMillis(20));
     }
 
     /** Returns a map whose entries are only rows. */

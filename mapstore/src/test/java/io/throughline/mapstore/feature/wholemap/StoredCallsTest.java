@@ -1,9 +1,10 @@
 package io.throughline.mapstore.feature.wholemap;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -29,7 +30,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.PassiveInterceptor;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.heap.HeapLimits;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -71,7 +71,6 @@ class StoredCallsTest {
             """;
 
     private static final int ENTRIES = 120;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     enum Caller {
         CLIENT,
@@ -253,9 +252,8 @@ class StoredCallsTest {
         map.removeAll(Predicates.greaterThan("this", 30));
 
         assertThat(copy(map.entrySet())).isEqualTo(Map.of(0, 2, 1, 13, 2, 22));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(removed)
-                        .containsExactlyInAnyOrderElementsOf(tenfold(3, ENTRIES).keySet()));
+        await().untilAsserted(() -> assertThat(removed)
+                .containsExactlyInAnyOrderElementsOf(tenfold(3, ENTRIES).keySet()));
     }
 
     @ParameterizedTest
@@ -273,7 +271,7 @@ class StoredCallsTest {
 
         assertThat(map.get(3)).isNull();
         assertThat(map.keySet()).containsExactly(5);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(cleared).containsExactly(ENTRIES - 1));
+        await().untilAsserted(() -> assertThat(cleared).containsExactly(ENTRIES - 1));
     }
 
     @ParameterizedTest
@@ -389,7 +387,8 @@ class StoredCallsTest {
                 .limit(5)
                 .toList();
         try {
-            assertThat(allTurnsTaken.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(allTurnsTaken.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
 
             assertThat(small.size()).isEqualTo(ENTRIES);
             assertThat(small.values()).hasSize(ENTRIES);

@@ -1,8 +1,9 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.map.IMap;
@@ -35,7 +36,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class EarlyLoadsTest {
 
     private static final String SHARD = "shard-1";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private EmbeddedGrid grid;
     private IMap<String, String> kv;
@@ -70,7 +70,7 @@ class EarlyLoadsTest {
                 () -> assertThat(kv.getAll(Set.of("a", "none"))).isEqualTo(Map.of("a", "1")),
                 () -> assertThat(kv.put("a", "1")).isEqualTo("1"));
         for (Runnable miss : misses) {
-            await().atMost(PATIENCE).until(() -> {
+            await().until(() -> {
                 long before = threadsAskedFor();
                 for (int time = 0; time < 10; time++) {
                     kv.evict("a");
@@ -118,7 +118,6 @@ class EarlyLoadsTest {
             assertThatThrownBy(() -> kv.getAll(keys)).hasMessageContaining("[REFUSED SHARD_UNAVAILABLE]");
 
             await().during(Duration.ofSeconds(1))
-                    .atMost(PATIENCE)
                     .until(() -> grid.database()
                             .query(
                                     SHARD,

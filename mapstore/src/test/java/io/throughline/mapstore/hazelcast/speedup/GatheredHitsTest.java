@@ -1,11 +1,11 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.concurrent.TimeUnit.HOURS;
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.impl.protocol.ClientMessage;
 import com.hazelcast.client.impl.protocol.codec.MapGetAllCodec;
@@ -29,7 +29,6 @@ import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +140,7 @@ class GatheredHitsTest {
             assertThat(kv.getAll(Set.of(neighbour))).containsValue("next");
             assertThat(set).isNotDone();
             held.letGo();
-            assertThat(both.get(1, MINUTES)).containsEntry(key, "second");
+            assertThat(resultOf(both)).containsEntry(key, "second");
         }
     }
 
@@ -214,7 +213,7 @@ class GatheredHitsTest {
         assertThat(kv.get(neighbour)).isEqualTo("next");
         transaction.commitTransaction();
 
-        assertThat(get.get(1, MINUTES)).isEqualTo("committed");
+        assertThat(resultOf(get)).isEqualTo("committed");
     }
 
     @Test
@@ -311,9 +310,8 @@ class GatheredHitsTest {
     void a_member_without_its_majority_answers_no_hit() {
         grid.kill(grid.member(2));
         grid.kill(grid.member(1));
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() ->
-                        assertThatThrownBy(() -> grid.kv().get(key)).isInstanceOf(SplitBrainProtectionException.class));
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> grid.kv().get(key)).isInstanceOf(SplitBrainProtectionException.class));
 
         assertThat(Partitions.inMemory(owner, key)).isEqualTo("first");
         assertThatThrownBy(() -> kv.get(key)).isInstanceOf(SplitBrainProtectionException.class);

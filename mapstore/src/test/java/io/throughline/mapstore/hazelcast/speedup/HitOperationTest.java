@@ -1,7 +1,8 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -9,7 +10,6 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -67,9 +67,8 @@ class HitOperationTest {
 
     private CompletionStage<Void> putThatWaits() {
         CompletionStage<Void> put = kv.setAsync(stored, "after");
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> !database.query(SHARD, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
-                        .isEmpty());
+        await().until(() -> !database.query(SHARD, "SELECT 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'")
+                .isEmpty());
         return put;
     }
 
@@ -81,12 +80,12 @@ class HitOperationTest {
             assertThat(hit(grid.kv())).isEqualTo("before");
             assertThat(put.toCompletableFuture()).isNotDone();
             held.letGo();
-            put.toCompletableFuture().get(20, TimeUnit.SECONDS);
+            resultOf(put.toCompletableFuture());
         }
     }
 
     private String hit(IMap<String, String> map) throws Exception {
-        return map.getAsync(other).toCompletableFuture().get(3, TimeUnit.SECONDS);
+        return resultOf(map.getAsync(other).toCompletableFuture());
     }
 
     /** Who has sent a put, and then a get without waiting for it, finds what was put. */
@@ -98,8 +97,8 @@ class HitOperationTest {
             assertThat(hit(kv)).isEqualTo("before"); // it came later, on the same connection
             assertThat(get.toCompletableFuture()).isNotDone();
             held.letGo();
-            assertThat(get.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo("after");
-            put.toCompletableFuture().get(20, TimeUnit.SECONDS);
+            assertThat(resultOf(get.toCompletableFuture())).isEqualTo("after");
+            resultOf(put.toCompletableFuture());
         }
     }
 
@@ -111,9 +110,9 @@ class HitOperationTest {
             CompletionStage<Void> many = kv.setAllAsync(Map.of(other, "after"));
             CompletionStage<String> get = kv.getAsync(other);
             held.letGo();
-            assertThat(get.toCompletableFuture().get(20, TimeUnit.SECONDS)).isEqualTo("after");
-            many.toCompletableFuture().get(20, TimeUnit.SECONDS);
-            put.toCompletableFuture().get(20, TimeUnit.SECONDS);
+            assertThat(resultOf(get.toCompletableFuture())).isEqualTo("after");
+            resultOf(many.toCompletableFuture());
+            resultOf(put.toCompletableFuture());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -17,7 +17,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class StackedPutAllTest {
 
-    private static final Duration LONG = Duration.ofSeconds(30);
     private static final int PART = 12;
 
     private static final String TRIGGER = """
@@ -132,9 +130,9 @@ class StackedPutAllTest {
             CompletableFuture<Void> putAll =
                     kv.putAllAsync(entries(keys, "new")).toCompletableFuture();
 
-            await().atMost(LONG).until(() -> written(keys).size() >= PART - 1);
+            await().until(() -> written(keys).size() >= PART - 1);
             long before = stacks(SHARD);
-            await().atMost(LONG).until(() -> {
+            await().until(() -> {
                 kv.putAll(entries(keysIn(2, "beside", 3), "new"));
                 return stacks(SHARD) > before + 1;
             });
@@ -171,7 +169,7 @@ class StackedPutAllTest {
 
         assertThat(written(keys)).containsExactlyInAnyOrderElementsOf(keys.subList(1, PART));
         entries.put(keys.get(0), "old");
-        await().atMost(LONG).until(() -> kv.getAll(entries.keySet()).equals(entries));
+        await().until(() -> kv.getAll(entries.keySet()).equals(entries));
     }
 
     @Test
@@ -203,7 +201,7 @@ class StackedPutAllTest {
     @Test
     void attempts_that_leave_the_stack_are_neither_repeated_nor_freed_of_their_deadlines() {
         // A part that the lane is slow to begin gets a thread of its own, and then proves nothing.
-        await().atMost(LONG).until(() -> {
+        await().until(() -> {
             long before = stacks(SHARD);
             putInTimeAndTooLate(keysIn(16, "attempt" + UUID.randomUUID(), 32));
             return stacks(SHARD) >= before + 2;

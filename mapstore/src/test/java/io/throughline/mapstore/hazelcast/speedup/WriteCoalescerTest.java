@@ -1,7 +1,7 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -106,7 +106,7 @@ class WriteCoalescerTest {
         map.set(key, "v");
         OperationExecutor executor =
                 node().getNodeEngine().getOperationService().getOperationExecutor();
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             try (Hang before = new Hang();
                     Hang behind = new Hang()) {
                 executor.executeOnPartitionThreads(before);
@@ -114,7 +114,7 @@ class WriteCoalescerTest {
                 var answers = Stream.generate(() -> map.getAsync(key).toCompletableFuture())
                         .limit(50)
                         .toList();
-                await().atMost(Duration.ofMinutes(1)).until(() -> executor.getQueueSize() >= answers.size());
+                await().until(() -> executor.getQueueSize() >= answers.size());
                 executor.executeOnPartitionThreads(behind);
                 before.ended.complete(true);
                 behind.begun.join();

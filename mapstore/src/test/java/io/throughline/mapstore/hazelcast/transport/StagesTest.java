@@ -1,8 +1,8 @@
 package io.throughline.mapstore.hazelcast.transport;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.throughline.mapstore.config.SecurityConfig.Mode;
@@ -12,7 +12,6 @@ import io.throughline.mapstore.fixture.SecureDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.internal.MemberSecurity;
 import io.throughline.tls.GridTls;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,8 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class StagesTest {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @Test
     void a_running_grid_becomes_secure_without_losing_a_write(GridDatabase database) {
@@ -63,7 +60,7 @@ class StagesTest {
                 database.settings(database.yaml() + secure.yaml("mode: require"));
                 awaitMode(grid, Mode.REQUIRE);
                 int before = written.get();
-                await().atMost(PATIENCE).until(() -> writes.isDone() || written.get() > before + 20);
+                await().until(() -> writes.isDone() || written.get() > before + 20);
                 done.set(true);
                 writes.join();
 
@@ -76,9 +73,8 @@ class StagesTest {
     }
 
     private static void awaitMode(EmbeddedGrid grid, Mode mode) {
-        await().atMost(PATIENCE)
-                .until(() -> grid.members().stream()
-                        .allMatch(member -> statusOf(member).mode() == mode));
+        await().until(() ->
+                grid.members().stream().allMatch(member -> statusOf(member).mode() == mode));
     }
 
     private static MemberSecurity.Status statusOf(HazelcastInstance member) {

@@ -1,10 +1,11 @@
 package io.throughline.mapstore.hazelcast.transport;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.tls.GridTls.DEFAULT_MEMBER_NAME;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
@@ -73,7 +74,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 class TransportTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration DAY = Duration.ofDays(1);
 
     private final Authority ours = Authority.create();
@@ -118,7 +119,7 @@ class TransportTest {
         FaultProxy wire = open(FaultProxy.to(this::address));
         ByteArrayOutputStream carried = wire.record();
         HazelcastInstance second = join(security(own, "require"), wire.address());
-        await().atMost(PATIENCE).until(second.getPartitionService()::isClusterSafe);
+        await().until(second.getPartitionService()::isClusterSafe);
         IMap<String, String> kv = client(wire.address(), own).getMap("kv");
         String key = grid.keyOn(second, "shard-1");
         String value = "confidential".repeat(80_000);
@@ -139,11 +140,11 @@ class TransportTest {
 
         assertThat(Throughline.of(grid.member(0)).orElseThrow().patches())
                 .noneMatch(patch -> patch.state() == PatchStatus.State.MISSING);
-        await().atMost(PATIENCE).until(() -> held("requests") > 100_000);
+        await().until(() -> held("requests") > 100_000);
         grid.kv().unlock("waiting");
         put.toCompletableFuture().join();
         assertThat(kv.get("waiting")).hasSize(100_000);
-        await().atMost(PATIENCE).until(() -> held("requests") + held("answers") == 0);
+        await().until(() -> held("requests") + held("answers") == 0);
     }
 
     @Test
@@ -159,8 +160,7 @@ class TransportTest {
                         .handle((done, failure) -> failure == null ? "" : failure.toString())
                         .toCompletableFuture())
                 .toList();
-        await().atMost(PATIENCE)
-                .until(() -> grid.meters().counter("throughline.heap.pauses").count() > 0);
+        await().until(() -> grid.meters().counter("throughline.heap.pauses").count() > 0);
         grid.kv().unlock("held");
 
         assertThat(outcomes)
@@ -246,7 +246,7 @@ class TransportTest {
         SSLContext caller = context(files(retiring, DEFAULT_MEMBER_NAME, DAY, retiring, ours), DEFAULT_MEMBER_NAME);
         IMap<String, String> kv = client(hostAndPort(), own).getMap("kv");
         Files.writeString(own.resolve("ca.pem"), pem(ours) + pem(retiring));
-        await().atMost(PATIENCE).until(() -> greet(tls(caller)).equals("HZC"));
+        await().until(() -> greet(tls(caller)).equals("HZC"));
 
         Files.writeString(own.resolve("ca.pem"), pem(ours));
         X509Certificate renewed = renew(DAY.multipliedBy(3), DEFAULT_MEMBER_NAME);
@@ -280,7 +280,7 @@ class TransportTest {
         assertThat(events)
                 .extracting(LifecycleEvent::getState)
                 .doesNotContain(LifecycleEvent.LifecycleState.CLIENT_DISCONNECTED);
-        await().atMost(PATIENCE).until(() -> greet(tls(resuming)).isEmpty());
+        await().until(() -> greet(tls(resuming)).isEmpty());
         assertThatThrownBy(() -> join(security(expiring, "require"), hostAndPort()))
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContainingAll(expiring.toString(), "expired at", "Renew it");
@@ -291,7 +291,7 @@ class TransportTest {
         for (int count = 0; count < Newcomers.LIMIT; count++) {
             plain();
         }
-        await().atMost(PATIENCE).until(() -> plain().isConnected() && refused("crowded") > 0);
+        await().until(() -> plain().isConnected() && refused("crowded") > 0);
 
         assertThat(client(hostAndPort(), own).getMap("kv").get("first")).isEqualTo("1");
     }
@@ -299,7 +299,7 @@ class TransportTest {
     @Test
     void the_mode_require_closes_plain_connections() throws IOException {
         database.settings(yaml(security(own, "accept")));
-        await().atMost(PATIENCE).until(() -> status().mode() == Mode.ACCEPT);
+        await().until(() -> status().mode() == Mode.ACCEPT);
         Socket member = plain();
         assertThat(greet(member)).isEqualTo("HZC");
         assertThat(status().plainMembers()).isOne();
@@ -316,9 +316,8 @@ class TransportTest {
         ours.issue(List.of(names), validity).write(own.resolve("member.pem"), own.resolve("member.key"));
         X509Certificate renewed =
                 PemFile.read(own.resolve("member.pem")).certificates().get(0);
-        await().atMost(PATIENCE)
-                .until(() ->
-                        status().certificatesEnd().equals(renewed.getNotAfter().toInstant()));
+        await().until(() ->
+                status().certificatesEnd().equals(renewed.getNotAfter().toInstant()));
         return renewed;
     }
 
@@ -378,7 +377,7 @@ class TransportTest {
     }
 
     private HazelcastInstance client(String address, Path files) {
-        return client(address, files, PATIENCE);
+        return client(address, files, TIMEOUT);
     }
 
     private HazelcastInstance client(String address, Path files, Duration patience) {

@@ -1,10 +1,10 @@
 package io.throughline.mapstore.table.user;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.fixture.Shop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastJsonValue;
@@ -66,8 +66,6 @@ import org.postgresql.PGConnection;
 @ExtendWith(SharedShards.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UserTableTest {
-
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final String TABLES = """
             CREATE DOMAIN code AS varchar(3) NOT NULL DEFAULT 'abc';
@@ -251,7 +249,7 @@ class UserTableTest {
 
         for (long id : List.of(100L, 101L, 102L, 103L, 104L, 160L)) {
             assertHolds(customers, id, customer(id, "a", "7.00"));
-            await().atMost(PATIENCE).until(() -> heard.contains(json(customer(id, "a", "7.00"))));
+            await().until(() -> heard.contains(json(customer(id, "a", "7.00"))));
         }
         assertThat(heard).allMatch(value -> value.toString().contains("shout"));
     }
@@ -451,7 +449,7 @@ class UserTableTest {
         parts.addEntryListener(
                 (EntryLoadedListener<Integer, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
         parts.loadAll(true);
-        await().atMost(PATIENCE).until(() -> loaded.size() == 20);
+        await().until(() -> loaded.size() == 20);
         parts.clear();
         assertThat(shop.query("SELECT id FROM shop.parts")).isEmpty();
     }
@@ -641,13 +639,10 @@ class UserTableTest {
         many.put(bad, json("{'amount':-1}"));
 
         assertThatThrownBy(() -> stock.putAll(many)).hasMessageContaining("stock_amount_check");
-        await().atMost(PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(stock.getAll(many.keySet()).keySet())
-                                .doesNotContain(bad)
-                                .containsExactlyInAnyOrderElementsOf(
-                                        shop.query(
-                                                "SELECT jsonb_build_array(store, item) FROM shop.stock WHERE store BETWEEN 10 AND 12")));
+        await().untilAsserted(() -> assertThat(stock.getAll(many.keySet()).keySet())
+                .doesNotContain(bad)
+                .containsExactlyInAnyOrderElementsOf(shop.query(
+                        "SELECT jsonb_build_array(store, item) FROM shop.stock WHERE store BETWEEN 10 AND 12")));
 
         Map<String, CompletableFuture<Void>> puts = new HashMap<>();
         many.forEach((key, value) -> puts.put(key, stock.setAsync(key, value).toCompletableFuture()));
@@ -741,13 +736,12 @@ class UserTableTest {
         copied.addEntryListener(
                 (EntryLoadedListener<String, HazelcastJsonValue>) event -> loaded.add(event.getKey()), false);
         copied.loadAll(true);
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(loaded)
-                        .containsExactlyInAnyOrderElementsOf(
-                                shop.query("SELECT jsonb_build_array(store, item) FROM shop.copied")));
+        await().untilAsserted(() -> assertThat(loaded)
+                .containsExactlyInAnyOrderElementsOf(
+                        shop.query("SELECT jsonb_build_array(store, item) FROM shop.copied")));
 
         copied.set(key, json("{}"));
-        await().atMost(PATIENCE).until(() -> {
+        await().until(() -> {
             assertHolds(copied, key, stock(1, "a", 1));
             return grid.meters().find("throughline.standby.loads").counters().stream()
                     .anyMatch(loads -> loads.count() > 0);
@@ -904,8 +898,7 @@ class UserTableTest {
             put = accounts.setAsync(1, json("{'balance':5}")).toCompletableFuture();
             String waits = "SELECT pid FROM pg_stat_activity WHERE %d = ANY (pg_blocking_pids(pid))"
                     .formatted(user.unwrap(PGConnection.class).getBackendPID());
-            await().atMost(PATIENCE)
-                    .pollInterval(Duration.ofMillis(5))
+            await().pollInterval(Duration.ofMillis(5))
                     .until(() -> put.isDone() || !shop.query(waits).isEmpty());
 
             statement.execute("UPDATE shop.accounts SET balance = 100 WHERE id = 1");

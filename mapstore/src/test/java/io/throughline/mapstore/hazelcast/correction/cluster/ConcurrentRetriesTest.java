@@ -1,8 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -19,10 +20,8 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.TwoRuns;
 import io.throughline.mapstore.hazelcast.StackingExecutor;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -93,13 +92,13 @@ class ConcurrentRetriesTest {
         try (HeldRow held = HeldRow.of(database, SHARD, key)) {
             CompletableFuture<Object> answer = begin.of(
                     put, (operations, data) -> operations.createSetOperation("kv", data, put.data("twice"), -1, -1));
-            await().atMost(Duration.ofMinutes(1)).until(() -> waitingBackends() == 1);
+            await().until(() -> waitingBackends() == 1);
             then.with(put);
             held.letGo();
-            answer.get(20, TimeUnit.SECONDS);
+            resultOf(answer);
         }
 
-        kv.setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
+        resultOf(kv.setAsync(key, "after").toCompletableFuture());
         assertThat(history.valuesOf(key)).containsExactly("before", "twice", "after");
         assertThat(kv.get(key)).isEqualTo("after");
     }
@@ -123,7 +122,7 @@ class ConcurrentRetriesTest {
         maps.forEach(IMap::destroy);
 
         // Hazelcast's threads may still hold their last operation, and so its map.
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             System.gc();
             assertThat(retries.queueCount()).isLessThan(before + maps.size() / 2);
         });
@@ -140,8 +139,7 @@ class ConcurrentRetriesTest {
         kv.evict(key);
 
         TwoRuns get = new TwoRuns(owner, key);
-        Object found = get.begin((operations, data) -> operations.createGetOperation("kv", data))
-                .get(20, TimeUnit.SECONDS);
+        Object found = resultOf(get.begin((operations, data) -> operations.createGetOperation("kv", data)));
 
         assertThat(get.object(found)).isEqualTo("v");
         assertThat(kv.get(key)).isEqualTo("v");
@@ -155,13 +153,12 @@ class ConcurrentRetriesTest {
 
         TwoRuns put = new TwoRuns(owner, key);
         String neighbour = put.neighbour(owner);
-        Object old = put.begin(
-                        (operations, data) -> operations.createPutOperation("kv", data, put.data("twice"), -1, -1),
-                        () -> kv.setAsync(neighbour, "v"))
-                .get(20, TimeUnit.SECONDS);
+        Object old = resultOf(put.begin(
+                (operations, data) -> operations.createPutOperation("kv", data, put.data("twice"), -1, -1),
+                () -> kv.setAsync(neighbour, "v")));
 
         assertThat(put.object(old)).isEqualTo("before");
-        kv.setAsync(key, "after").toCompletableFuture().get(20, TimeUnit.SECONDS);
+        resultOf(kv.setAsync(key, "after").toCompletableFuture());
         assertThat(history.valuesOf(key)).containsExactly("before", "twice", "after");
     }
 
@@ -173,10 +170,8 @@ class ConcurrentRetriesTest {
 
         TwoRuns get = new TwoRuns(owner, key);
         String neighbour = get.neighbour(owner);
-        Object found = get.begin(
-                        (operations, data) -> operations.createGetOperation("kv", data),
-                        () -> kv.setAsync(neighbour, "v"))
-                .get(20, TimeUnit.SECONDS);
+        Object found = resultOf(get.begin(
+                (operations, data) -> operations.createGetOperation("kv", data), () -> kv.setAsync(neighbour, "v")));
 
         assertThat(get.object(found)).isEqualTo("v");
     }

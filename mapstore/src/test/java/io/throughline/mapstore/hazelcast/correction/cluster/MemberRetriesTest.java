@@ -1,10 +1,10 @@
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.cluster.Address;
@@ -45,8 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class MemberRetriesTest {
-
-    private static final Duration SOON = Duration.ofMinutes(1);
 
     private record Sent(String name, String key, Future<?> answer, List<String> rows) {}
 
@@ -105,7 +103,7 @@ class MemberRetriesTest {
 
         SoftAssertions all = new SoftAssertions();
         for (Sent call : calls) {
-            all.assertThat(catchThrowable(() -> call.answer().get(60, SECONDS)))
+            all.assertThat(catchThrowable(() -> resultOf(call.answer())))
                     .as(call.name())
                     .hasStackTraceContaining(IndeterminateOperationStateException.class.getName() + ": [UNKNOWN ");
             all.assertThat(Partitions.rows(grid.database(), call.key()))
@@ -113,7 +111,7 @@ class MemberRetriesTest {
                     .isEqualTo(call.rows());
         }
         all.assertAll();
-        set.answer().get(60, SECONDS);
+        resultOf(set.answer());
         assertThat(kv.get(set.key())).isEqualTo("y");
     }
 
@@ -157,7 +155,7 @@ class MemberRetriesTest {
         Future<String> answer;
         try (HeldRow held = HeldRow.ofEveryWrite(grid.database(), SHARD)) {
             answer = Partitions.inBackground(() -> ValueCall.PROCESSOR.on(kv, key));
-            await().atMost(SOON).until(() -> Partitions.operationsRun(owner, key) > before + 2);
+            await().until(() -> Partitions.operationsRun(owner, key) > before + 2);
             Partitions.clearMigrating(owner, key);
             Partitions.awaitOperations(owner, key, 1);
             Invocation<?> call = processorsInvocation();
@@ -172,7 +170,7 @@ class MemberRetriesTest {
             held.letGo();
         }
 
-        assertThat(answer.get(60, SECONDS)).isEqualTo("x");
+        assertThat(resultOf(answer)).isEqualTo("x");
         assertThat(Partitions.rows(grid.database(), key)).containsExactly("x!");
     }
 

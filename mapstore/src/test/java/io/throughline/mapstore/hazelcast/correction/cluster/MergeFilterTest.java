@@ -1,8 +1,8 @@
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -62,10 +62,9 @@ class MergeFilterTest {
                 EmbeddedGrid namesake = grid.namesake(theirs)) {
             namesake.joinUnawareOfOthers();
 
-            await().atMost(Duration.ofMinutes(1)).until(() -> !lines.list.isEmpty());
+            await().until(() -> !lines.list.isEmpty());
             assertThat(lines.list.get(0).getFormattedMessage()).startsWith("not merging with the cluster of member ");
             await().during(SEVERAL_SEARCHES)
-                    .atMost(SEVERAL_SEARCHES.multipliedBy(2))
                     .until(() -> grid.member(0).getCluster().getMembers().size() == 1
                             && namesake.member(0).getCluster().getMembers().size() == 1);
             assertWrites(grid);

@@ -1,7 +1,8 @@
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -32,8 +33,6 @@ import org.junit.jupiter.api.Test;
 /** Two members with two partitions, whose puts would wait ten minutes for a backup that is dropped. */
 class MovingPartitionsTest {
 
-    private static final Duration LONG = Duration.ofSeconds(30);
-
     private final String cluster = UUID.randomUUID().toString();
     private final List<Node> nodes = new ArrayList<>();
     private final Hang hang = new Hang();
@@ -58,7 +57,7 @@ class MovingPartitionsTest {
             }
         });
         var unused = CompletableFuture.runAsync(second.clusterService::promoteLocalLiteMember);
-        assertThat(hang.begun).succeedsWithin(LONG);
+        assertThat(hang.begun).succeedsWithin(PATIENCE);
         int key = keyOf(second);
         until(() -> !partition(second, key).isMigrating());
 
@@ -68,7 +67,7 @@ class MovingPartitionsTest {
         assertWaits(puts.get(0));
         hang.close();
 
-        puts.forEach(put -> assertThat(put).succeedsWithin(LONG));
+        puts.forEach(put -> assertThat(put).succeedsWithin(PATIENCE));
         assertThat(copy(first, key)).isEqualTo("older");
         assertThat(copy(first, neighbour)).isEqualTo("newer");
     }
@@ -84,7 +83,7 @@ class MovingPartitionsTest {
         assertWaits(put);
         hang.close();
 
-        assertThat(put).succeedsWithin(LONG);
+        assertThat(put).succeedsWithin(PATIENCE);
         assertThat(copy(second, key)).isEqualTo("written");
     }
 
@@ -98,7 +97,7 @@ class MovingPartitionsTest {
         until(() -> partition(second, key).getReplica(1) == null);
         hang.close();
 
-        assertThat(put).succeedsWithin(LONG);
+        assertThat(put).succeedsWithin(PATIENCE);
     }
 
     @Test
@@ -111,7 +110,7 @@ class MovingPartitionsTest {
         assertWaits(put);
         swapReplicas(second, key, 0, 1);
 
-        assertThat(put).succeedsWithin(LONG);
+        assertThat(put).succeedsWithin(PATIENCE);
         assertThat(copy(second, key)).isEqualTo("written");
     }
 
@@ -137,11 +136,11 @@ class MovingPartitionsTest {
         int key = keyOf(first);
 
         swapReplicas(second, key, 1, 2);
-        assertThat(put(first, key, "written")).succeedsWithin(LONG);
+        assertThat(put(first, key, "written")).succeedsWithin(PATIENCE);
         assertThat(copy(second, key)).isEqualTo("written");
 
         swapReplicas(second, key, 2, 3);
-        assertThat(put(first, key, "past the map's two backups")).succeedsWithin(LONG);
+        assertThat(put(first, key, "past the map's two backups")).succeedsWithin(PATIENCE);
         assertThat(copy(second, key)).isEqualTo("written");
     }
 
@@ -162,7 +161,7 @@ class MovingPartitionsTest {
 
         first.clusterService.promoteLocalLiteMember();
 
-        assertThat(hang.begun).succeedsWithin(LONG);
+        assertThat(hang.begun).succeedsWithin(PATIENCE);
         until(() -> !second.partitionService.getPartition(moved.join()).isMigrating());
     }
 
@@ -268,6 +267,6 @@ class MovingPartitionsTest {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().pollInterval(Duration.ofMillis(10)).atMost(LONG).until(condition);
+        await().pollInterval(Duration.ofMillis(10)).until(condition);
     }
 }

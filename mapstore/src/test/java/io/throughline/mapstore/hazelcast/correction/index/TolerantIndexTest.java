@@ -5,9 +5,9 @@ import static com.hazelcast.query.Predicates.equal;
 import static com.hazelcast.query.Predicates.greaterThan;
 import static com.hazelcast.query.Predicates.lessThan;
 import static com.hazelcast.query.Predicates.or;
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -29,7 +29,6 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.hook.PrivateFields;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -132,9 +131,9 @@ class TolerantIndexTest {
         set("changes", "7.5");
         documents.delete("deleted");
         documents.evict("evicted");
-        await().atMost(Duration.ofMinutes(1)).until(() -> documents.getEntryView("expires") == null);
+        await().until(() -> documents.getEntryView("expires") == null);
 
-        await().atMost(Duration.ofMinutes(1)).until(() -> index(grid.member(0)).getPartitionStamp() != null);
+        await().until(() -> index(grid.member(0)).getPartitionStamp() != null);
         assertThat(documents.keySet(and(equal("zip", 10115), equal("floor", 1))))
                 .containsExactly("stays");
         assertThat(documents.getLocalMapStats().getIndexedQueryCount()).isEqualTo(1);

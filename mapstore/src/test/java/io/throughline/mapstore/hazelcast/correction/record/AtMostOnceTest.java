@@ -1,10 +1,10 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.IndeterminateOperationStateException;
@@ -16,7 +16,6 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.ValueCall;
 import io.throughline.mapstore.hazelcast.Partitions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +77,7 @@ class AtMostOnceTest {
         assertThat(Partitions.marks(member).isMigrating(partition)).isTrue();
         Partitions.clearMigrating(member, key);
 
-        assertThat(answer.get(30, SECONDS)).isEqualTo(call.answer());
+        assertThat(resultOf(answer)).isEqualTo(call.answer());
         assertThat(rows()).isEqualTo(call.rows());
     }
 
@@ -102,15 +101,14 @@ class AtMostOnceTest {
 
     @Test
     void a_put_of_many_entries_is_repeated() throws Exception {
-        whileThePartitionMoves(Executors.callable(() -> kv.putAll(Map.of(key, "y"))))
-                .get(30, SECONDS);
+        resultOf(whileThePartitionMoves(Executors.callable(() -> kv.putAll(Map.of(key, "y")))));
 
         assertThat(kv.get(key)).isEqualTo("y");
     }
 
     @Test
     void a_set_is_repeated() throws Exception {
-        whileThePartitionMoves(Executors.callable(() -> kv.set(key, "y"))).get(30, SECONDS);
+        resultOf(whileThePartitionMoves(Executors.callable(() -> kv.set(key, "y"))));
         assertThat(rows()).containsExactly("y");
     }
 
@@ -125,7 +123,7 @@ class AtMostOnceTest {
                 .isTrue();
         Partitions.clearMigrating(member, key);
 
-        commit.get(30, SECONDS);
+        resultOf(commit);
         assertThat(kv.isLocked(key)).isFalse();
         assertThat(rows()).containsExactly("y");
     }
@@ -144,8 +142,7 @@ class AtMostOnceTest {
         Future<?> result;
         try (HeldRow held = HeldRow.ofEveryWrite(grid.database(), SHARD)) {
             result = Partitions.inBackground(call);
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+            await().until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
             mark.run();
             Partitions.expire(member, key);
             held.letGo();
@@ -155,7 +152,7 @@ class AtMostOnceTest {
     }
 
     private static void assertUnknown(Future<?> result) {
-        assertThatThrownBy(() -> result.get(30, SECONDS))
+        assertThatThrownBy(() -> resultOf(result))
                 .hasRootCauseInstanceOf(IndeterminateOperationStateException.class)
                 .hasMessageContaining("[UNKNOWN PARTITION_MOVED]");
     }

@@ -1,11 +1,10 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.concurrent.TimeUnit.HOURS;
-import static java.util.concurrent.TimeUnit.MINUTES;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.internal.serialization.Data;
@@ -173,7 +172,7 @@ class BackupsTest {
         } finally {
             release.complete(null);
         }
-        call.get(30, SECONDS);
+        resultOf(call);
     }
 
     @Test
@@ -228,12 +227,12 @@ class BackupsTest {
             });
             // A delete waits in PostgreSQL for only 100 ms, which a poll of pg_locks can miss. Then its batch counts as
             // retried.
-            await().atMost(1, MINUTES).until(() -> retries.count() > before);
+            await().until(() -> retries.count() > before);
             kv.lock(key);
             Partitions.expire(owner(), key);
             held.letGo();
         }
-        clear.get(30, SECONDS);
+        resultOf(clear);
 
         assertThat(copies(key)).containsOnlyNulls();
         assertThat(Partitions.<Long>onPartitionThread(owner(), key, store -> store.getOwnedEntryCost()))
@@ -261,13 +260,12 @@ class BackupsTest {
 
     private void runOnBackup(HazelcastInstance backup, Operation operation) throws Exception {
         operation.setValidateTarget(false).setPartitionId(Partitions.of(client, key));
-        Partitions.engine(backup)
+        resultOf(Partitions.engine(backup)
                 .getOperationService()
                 .invokeOnTarget(
                         MapService.SERVICE_NAME,
                         operation.setReplicaIndex(1),
-                        backup.getCluster().getLocalMember().getAddress())
-                .get(30, SECONDS);
+                        backup.getCluster().getLocalMember().getAddress()));
     }
 
     private HazelcastInstance owner() {

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.core.HazelcastInstance;
@@ -12,7 +12,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ class CallTimeoutsTest {
             HazelcastInstance owner = grid.member(0);
             IMap<String, String> kv = grid.kv();
             String key = Partitions.newKey(owner);
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            await().until(() -> {
                 kv.setAsync(key, "x");
                 kv.setAsync(key, "x");
                 kv.set(key, "x");
@@ -49,8 +48,7 @@ class CallTimeoutsTest {
                 remote.setAsync(key, "abandoned");
                 Partitions.ageQueue(owner, key, 3);
                 grid.kill(caller);
-                await().atMost(Duration.ofSeconds(30))
-                        .until(() -> owner.getCluster().getMembers().size() == 1);
+                await().until(() -> owner.getCluster().getMembers().size() == 1);
                 held.letGo();
             }
             Partitions.awaitOperations(owner, key, 0);

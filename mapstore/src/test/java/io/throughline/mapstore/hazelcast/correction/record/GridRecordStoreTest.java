@@ -1,7 +1,7 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
@@ -15,7 +15,6 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +57,7 @@ class GridRecordStoreTest {
         ways.put("getAll", (kv, key) -> kv.getAll(Set.of(key)));
         ways.put("loadAll", (kv, key) -> {
             kv.loadAll(Set.of(key), true);
-            await().atMost(Duration.ofMinutes(1)).until(() -> kv.getEntryView(key) != null);
+            await().until(() -> kv.getEntryView(key) != null);
         });
         ways.put("entry processor", (kv, key) -> kv.executeOnKey(key, SETS_WITHOUT_END));
         ways.put(

@@ -1,8 +1,8 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.concurrent.TimeUnit.HOURS;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.config.EvictionPolicy;
@@ -84,7 +84,7 @@ class HeldValuesTest {
             Partitions.expire(member, warm);
         }
 
-        assertThat(results.get(30, SECONDS)).isEqualTo(Map.of(warm, "warm!", cold, "cold!"));
+        assertThat(resultOf(results)).isEqualTo(Map.of(warm, "warm!", cold, "cold!"));
         assertThat(kv.get(warm)).isEqualTo("warm!");
     }
 
@@ -105,8 +105,8 @@ class HeldValuesTest {
             Partitions.expire(member, key);
         }
 
-        written.get(30, SECONDS);
-        assertThat(heard.get(30, SECONDS)).isEqualTo("old");
+        resultOf(written);
+        assertThat(resultOf(heard)).isEqualTo("old");
     }
 
     @Test

@@ -1,10 +1,11 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
@@ -94,7 +95,7 @@ class LockedEntriesTest {
 
         kv.putTransient("unread", "old", 1, SECONDS);
 
-        assertThat(expired.get(30, SECONDS)).isEqualTo("old");
+        assertThat(resultOf(expired)).isEqualTo("old");
         assertThat(kv.isLocked("unread")).isTrue();
     }
 
@@ -107,7 +108,7 @@ class LockedEntriesTest {
         try {
             changeRow("kv", "taken");
 
-            await().atMost(30, SECONDS).until(() -> "new".equals(kv.get("taken")));
+            await().until(() -> "new".equals(kv.get("taken")));
         } finally {
             transaction.commitTransaction();
         }
@@ -144,7 +145,7 @@ class LockedEntriesTest {
         map.lock(key);
         changeRow(name, key);
 
-        Evictor.of(writer).evict(name, key).get(30, SECONDS);
+        resultOf(Evictor.of(writer).evict(name, key));
 
         assertThat(map.get(key)).as(name).isEqualTo("new");
         assertThat(grid.members()).noneMatch(member -> "old".equals(Partitions.inMemory(member, key)));
@@ -161,7 +162,7 @@ class LockedEntriesTest {
         Partitions.awaitOperations(grid.ownersOf("waits").get(0), "waits", 1);
         assertThat(evicted).isNotDone();
         kv.unlock("waits");
-        assertThat(evicted.get(30, SECONDS)).isTrue();
+        assertThat(resultOf(evicted)).isTrue();
     }
 
     @Test

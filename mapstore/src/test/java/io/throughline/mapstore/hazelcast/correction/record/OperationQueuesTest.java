@@ -1,8 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.Offloadable;
@@ -103,19 +104,19 @@ class OperationQueuesTest {
         Future<?> evictAll = arrive(name, "EvictAllOperation", map::evictAll);
         Future<String> behindDestroy = append(map, "b");
         open("a");
-        gate("b").reached().get(30, SECONDS);
-        destroy.get(30, SECONDS);
+        resultOf(gate("b").reached());
+        resultOf(destroy);
 
         open("c");
         Future<String> afterDestroy = append(map, "c");
         Future<?> replace = arrive(name, "ReplaceIfSameOperation", () -> map.replace(key, "abc", "abcd"));
         open("b");
 
-        assertThat(first.get(30, SECONDS)).isEqualTo("a");
-        assertThat(behindDestroy.get(30, SECONDS)).isEqualTo("ab");
-        assertThat(afterDestroy.get(30, SECONDS)).isEqualTo("abc");
-        evictAll.get(30, SECONDS);
-        replace.get(30, SECONDS);
+        assertThat(resultOf(first)).isEqualTo("a");
+        assertThat(resultOf(behindDestroy)).isEqualTo("ab");
+        assertThat(resultOf(afterDestroy)).isEqualTo("abc");
+        resultOf(evictAll);
+        resultOf(replace);
         assertThat(row(map)).isEqualTo("abcd");
     }
 
@@ -156,7 +157,7 @@ class OperationQueuesTest {
 
         open("a");
 
-        assertThat(slow.get(30, SECONDS)).isEqualTo("ba");
+        assertThat(resultOf(slow)).isEqualTo("ba");
         assertThat(row(map)).isEqualTo("ba");
     }
 
@@ -174,7 +175,7 @@ class OperationQueuesTest {
 
     private Future<String> appendAtGate(IMap<String, String> map, String letter) throws Exception {
         Future<String> answer = append(map, letter);
-        gate(letter).reached().get(30, SECONDS);
+        resultOf(gate(letter).reached());
         return answer;
     }
 
@@ -185,7 +186,6 @@ class OperationQueuesTest {
                 .<MapService>getService(MapService.SERVICE_NAME)
                 .getMapServiceContext();
         await().pollInterval(Duration.ofMillis(10))
-                .atMost(Duration.ofSeconds(30))
                 .until(() -> answer.isDone()
                         || Partitions.onPartitionThread(
                                 member,

@@ -1,6 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
@@ -44,7 +44,7 @@ class RollingAnswersTest {
                 done = true;
             }
             assertThat(callers)
-                    .allSatisfy(caller -> assertThat(caller.get(2, MINUTES)).isPositive());
+                    .allSatisfy(caller -> assertThat(resultOf(caller)).isPositive());
         }
     }
 

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
@@ -265,13 +265,13 @@ class RowDecidesTest {
         IMap<String, Object> map = client.getMap(kind.map());
         QueryCache<String, Object> cache = map.getQueryCache(key, Predicates.equal("__key", key), true);
         try {
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            await().until(() -> {
                 map.set(key, kind.value(key, 0), 1, TimeUnit.HOURS);
                 return cache.containsKey(key);
             });
             assertThat(racing(delete(kind), () -> map.replace(key, kind.value(key, 1))))
                     .isNull();
-            await().atMost(Duration.ofMinutes(1)).until(cache::isEmpty);
+            await().until(cache::isEmpty);
         } finally {
             cache.destroy();
         }
@@ -380,9 +380,7 @@ class RowDecidesTest {
         Executor onPartition =
                 task -> node.nodeEngine.getOperationService().execute(new PartitionTask(partition, task));
         Runnable interruption = () -> {
-            await().during(Duration.ofMillis(200))
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> row(kind, key).contains("1"));
+            await().during(Duration.ofMillis(200)).until(() -> row(kind, key).contains("1"));
             Partitions.markMigrating(grid.member(0), key);
             onPartition.execute(() -> Partitions.clearMigrating(grid.member(0), key));
         };
@@ -440,9 +438,7 @@ class RowDecidesTest {
         try (Connection other = shop.begin(sql)) {
             double before = retries();
             Future<T> answer = Partitions.inBackground(call);
-            await().pollInterval(Duration.ofMillis(10))
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> answer.isDone() || retries() > before);
+            await().pollInterval(Duration.ofMillis(10)).until(() -> answer.isDone() || retries() > before);
             beforeCommit.run();
             other.commit();
             return answer.get();

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
@@ -25,7 +25,6 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,9 +105,8 @@ class SeveralKeysTest {
                     + ".entries FOR EACH ROW WHEN (OLD.key IN ('bad', 'odd')) EXECUTE FUNCTION kv.judge()");
         }
         // A member that has just taken a partition over reports refusals as unknown.
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() ->
-                        assertThatThrownBy(() -> grid.kv().set("bad", "new")).hasMessageContaining(REFUSED));
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> grid.kv().set("bad", "new")).hasMessageContaining(REFUSED));
     }
 
     @AfterAll

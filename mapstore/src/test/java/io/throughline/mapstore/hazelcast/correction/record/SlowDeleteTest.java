@@ -1,7 +1,8 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.EntryProcessor;
@@ -11,7 +12,6 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -74,14 +74,13 @@ class SlowDeleteTest {
                 String key = keys.get(number);
                 deletes.add(CompletableFuture.supplyAsync(() -> answer(delete, kv, key), callers));
             }
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> grid.kv().getLocalMapStats().getOwnedEntryCount() == 0);
+            await().until(() -> grid.kv().getLocalMapStats().getOwnedEntryCount() == 0);
             assertThat(deletes).noneMatch(CompletableFuture::isDone);
             for (HeldRow row : held) {
                 row.letGo();
             }
 
-            assertThat(deletes).map(delete -> delete.get(20, TimeUnit.SECONDS)).isEqualTo(ANSWERS);
+            assertThat(deletes).map(delete -> resultOf(delete)).isEqualTo(ANSWERS);
             assertThat(kv.getAll(Set.copyOf(keys))).isEmpty();
             assertThat(database.query(SHARD, "SELECT key FROM kv.entries WHERE value IS NOT NULL"))
                     .isEmpty();

@@ -1,9 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
@@ -16,7 +16,6 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.fixture.ValueCall;
 import io.throughline.mapstore.hazelcast.Partitions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,8 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class WaitingPartitionTest {
-
-    private static final Duration SOON = Duration.ofMinutes(1);
 
     private final List<String> removed = new CopyOnWriteArrayList<>();
     private EmbeddedGrid grid;
@@ -72,23 +69,22 @@ class WaitingPartitionTest {
         Future<?> demotion;
         try (HeldRow held = HeldRow.ofEveryWrite(grid.database(), SHARD)) {
             answer = Partitions.inBackground(() -> call.on(kv, key));
-            await().atMost(SOON)
-                    .until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+            await().until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
             showProgress(owner, key);
             demotion = Partitions.inBackground(Executors.callable(owner.getCluster()::demoteLocalDataMember));
-            await().atMost(SOON).until(() -> {
+            await().until(() -> {
                 showProgress(owner, key);
                 return isClosed(owner, key) || grid.ownersOf(key).contains(other);
             });
             held.letGo();
         }
-        demotion.get(60, SECONDS);
+        resultOf(demotion);
         owner.getCluster().promoteLocalLiteMember();
 
-        assertThat(answer.get(60, SECONDS)).isEqualTo(call.answer());
+        assertThat(resultOf(answer)).isEqualTo(call.answer());
         assertThat(Partitions.rows(grid.database(), key)).isEqualTo(call.rows());
         if (call == ValueCall.REMOVE) {
-            await().atMost(SOON).until(() -> removed.contains(key));
+            await().until(() -> removed.contains(key));
         }
     }
 
@@ -108,16 +104,14 @@ class WaitingPartitionTest {
         });
         HazelcastInstance newcomer = grid.join();
         try {
-            await().atMost(SOON)
-                    .until(() -> newcomer.getPartitionService().getPartitions().stream()
-                            .anyMatch(partition -> partition.getOwner().localMember()));
+            await().until(() -> newcomer.getPartitionService().getPartitions().stream()
+                    .anyMatch(partition -> partition.getOwner().localMember()));
             int before = heard.size();
-            await().atMost(SOON).until(() -> heard.size() > before + 100);
+            await().until(() -> heard.size() > before + 100);
             stop.set(true);
 
-            int written = writes.get(60, SECONDS);
-            await().atMost(Duration.ofSeconds(20))
-                    .untilAsserted(() -> assertThat(heard.size()).isEqualTo(written));
+            int written = resultOf(writes);
+            await().untilAsserted(() -> assertThat(heard.size()).isEqualTo(written));
         } finally {
             stop.set(true);
             client.shutdown();
