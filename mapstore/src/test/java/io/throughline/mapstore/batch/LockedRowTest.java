@@ -40,7 +40,8 @@ class LockedRowTest {
     private static final String SHARD = "shard-1";
 
     /** With these limits, an operation waits for a lock until the test releases it. */
-    private static final String LIMITS = "write: {timeout: 10m}\nread: {timeout: 10m}\n";
+    private static final String LIMITS =
+            "connections: {socket-timeout: 9m}\nwrite: {timeout: 10m}\nread: {timeout: 10m}\n";
 
     private final List<Duration> latencies = new ArrayList<>();
     private EmbeddedGrid grid;
