@@ -7,11 +7,10 @@ from concurrent.futures import Future
 from typing import Any
 
 import pytest
+from patience import PATIENCE
 from throughline import ResilientGrid
 from throughline.futures import succeeded
 from throughline.wakeups import Wakeups
-
-from patience import PATIENCE
 
 
 @pytest.mark.parametrize("name, many", [("put_all", {}), ("put_each", {}), ("get_all", []), ("get_each", [])])

@@ -9,8 +9,8 @@ from typing import Any
 import throughline
 from conftest import fresh_key_where
 from grid_under_test import GridUnderTest
-from patience import PATIENCE
 from hazelcast import HazelcastClient
+from patience import PATIENCE
 from test_stalled_member import owner
 from throughline import ServedBy
 

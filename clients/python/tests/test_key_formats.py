@@ -16,11 +16,11 @@ import throughline
 from conftest import PATIENT, Open, changed_settings
 from grid_errors import GridError
 from grid_under_test import GridUnderTest
-from patience import PATIENCE
 from hazelcast import HazelcastClient
 from hazelcast.config import IntType
 from hazelcast.errors import HazelcastError
 from hazelcast.proxy.map import BlockingMap
+from patience import PATIENCE
 from shards import Shards
 from test_stalled_member import owner
 from throughline import Decision, Reading, ServedBy

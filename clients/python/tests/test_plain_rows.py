@@ -10,8 +10,8 @@ import pytest
 import yaml
 from conftest import PATIENT, Open, changed_settings
 from grid_under_test import GridUnderTest
-from patience import PATIENCE
 from hazelcast import HazelcastClient
+from patience import PATIENCE
 from shards import Shards
 from throughline import Decision, ServedBy
 

@@ -15,8 +15,8 @@ import pytest
 import throughline
 import yaml
 from hazelcast.core import HazelcastJsonValue
-from pip._vendor import certifi
 from patience import PATIENCE
+from pip._vendor import certifi
 from secure_grid import PASSWORD, TARGET, SecureGrid, running
 from test_compact import Customer, CustomerSerializer
 from test_docs import SECURITY_PAGE

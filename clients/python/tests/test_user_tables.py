@@ -15,11 +15,11 @@ import pytest
 import throughline
 from conftest import PATIENT, changed_settings, from_new_thread
 from grid_under_test import GridUnderTest
-from patience import PATIENCE
 from hazelcast import HazelcastClient
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.errors import HazelcastError
 from hazelcast.serialization.api import CompactSerializer
+from patience import PATIENCE
 from test_shared_commits import piling_up
 from throughline import (
     RefusedError,
