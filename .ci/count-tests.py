@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """Counts the tests in folders of JUnit reports, one folder for each tier: .ci/count-tests.py FOLDER...
 
-It also prints the classes that took longest. It fails if a test failed, if a tier ran no test, or if a test was skipped
-although CI installs what it needs.
+It fails if a test failed, if a tier ran no test, or if a test was skipped although CI installs what it needs.
 """
 
 import sys
@@ -29,33 +28,17 @@ def outcome(test: ElementTree.Element) -> str:
     return "failed"
 
 
-def millis_by_class(report: ElementTree.Element) -> Counter[str]:
-    # Surefire writes a report for each class, whose time includes the start of its servers. pytest writes one for all files.
-    timed = [report] if report.tag == "testsuite" else list(report.iter("testcase"))
-    millis: Counter[str] = Counter()
-    for element in timed:
-        name = element.get("classname") or element.get("name", "")
-        millis[name.rpartition(".")[2]] += round(float(element.get("time", "0").replace(",", "")) * 1000)
-    return millis
-
-
 def main(tiers: list[str]) -> None:
     total: Counter[str] = Counter()
-    durations: Counter[str] = Counter()
     for tier in tiers:
         outcomes: list[str] = []
         for file in sorted(Path(tier).rglob("TEST-*.xml")):
             report = ElementTree.parse(file).getroot()
             outcomes += map(outcome, report.iter("testcase"))
-            place = f"{file.parent.parent.relative_to(tier)}, {Path(tier).name}"
-            durations.update({f"{name} ({place})": millis for name, millis in millis_by_class(report).items()})
         if not outcomes:
             sys.exit(f"{tier} has no report of a test. Check which tags its profile selects in pom.xml.")
         print(f"{tier} has {len(outcomes)} tests.")
         total.update(outcomes)
-    print("The ten classes that took longest:")
-    for name, millis in durations.most_common(10):
-        print(f"{millis / 1000:6.0f} s  {name}")
     print(f"{total['passed']} passed, {total['failed']} failed, {total['skipped']} skipped")
     sys.exit(1 if total["failed"] else 0)
 

@@ -77,3 +77,19 @@ jobs:
             target/ci-lint.log
             target/soak
             **/target/grid-logs
+
+  # This check needs the reports of all tiers.
+  promises:
+    needs: test
+    if: github.event_name != 'schedule' && !inputs.soak
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+
+      - uses: actions/download-artifact@v4
+        with:
+          path: target/all-reports
+
+      - run: .ci/check-promises.py target/all-reports

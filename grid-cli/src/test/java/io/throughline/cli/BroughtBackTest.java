@@ -26,12 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** What an {@code up} starts again while it runs. */
 @ExtendWith(Grids.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
+@ResourceLock(Grids.OWN)
 class BroughtBackTest {
 
     private final ForegroundUp up;
