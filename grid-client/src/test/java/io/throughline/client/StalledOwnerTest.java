@@ -9,6 +9,7 @@ import com.hazelcast.client.impl.spi.impl.ClientInvocation;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
 import java.io.InputStream;
@@ -250,7 +251,15 @@ class StalledOwnerTest {
     private void assertNothingWentBack(Map<String, String> last) {
         assertThat(new TreeMap<>(TestClient.rows(grid, last.keySet()))).isEqualTo(new TreeMap<>(last));
         IMap<String, String> plain = grid.client().getMap("kv");
-        await().untilAsserted(() ->
-                assertThat(new TreeMap<>(plain.getAll(last.keySet()))).isEqualTo(new TreeMap<>(last)));
+        // A read may be slow, but it must not be stale if it begins after twice the time to live.
+        Deadline due = Deadline.after(Duration.ofSeconds(10));
+        await().until(() -> {
+            boolean overdue = due.hasPassed();
+            Map<String, String> read = new TreeMap<>(plain.getAll(last.keySet()));
+            if (overdue) {
+                assertThat(read).isEqualTo(new TreeMap<>(last));
+            }
+            return read.equals(last);
+        });
     }
 }
