@@ -7,7 +7,9 @@ names methods, as in `SplitNetworkTest#two_go_on*`.
 
 import re
 import sys
+from collections import defaultdict
 from collections.abc import Iterator
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
 from xml.etree import ElementTree
@@ -17,19 +19,33 @@ TEST = re.compile(r"`(\w+(?:Test|IT)|test_\w+\.py)(?:#([\w*]+))?`")
 SOAK = re.compile(r'@Tag\("(soak|sabotage)"\)|mark\.soak')
 
 
-def passed_tests(folder: Path) -> Iterator[tuple[str, str]]:
-    """Yields the outermost class or the Python file, and the method without its parameters."""
+@dataclass(frozen=True)
+class Result:
+    # The outermost class or the Python module, with its package, as a path without a suffix.
+    source: str
+    method: str
+    passed: bool
+
+
+def results_by_name(folder: Path) -> dict[str, set[Result]]:
+    """The keys are the names that the page uses. Classes of different modules may share one."""
+    results: dict[str, set[Result]] = defaultdict(set)
     for file in folder.rglob("TEST-*.xml"):
         for test in ElementTree.parse(file).iter("testcase"):
-            if not any(child.tag in ("failure", "error", "skipped") for child in test):
-                name = re.split(r"[$(]", test.get("classname", ""))[0].rpartition(".")[2]
-                yield f"{name}.py" if name.startswith("test_") else name, re.split(r"\W", test.get("name", ""))[0]
+            source = re.split(r"[$(]", test.get("classname", ""))[0].replace(".", "/")
+            name = source.rpartition("/")[2]
+            method = re.split(r"\W", test.get("name", ""))[0]
+            passed = not any(child.tag in ("failure", "error", "skipped") for child in test)
+            results[f"{name}.py" if name.startswith("test_") else name].add(Result(source, method, passed))
+    return results
 
 
 def problems(folder: Path) -> Iterator[str]:
-    passed = set(passed_tests(folder))
-    sources = [file for pattern in ("*/src/test/**/*.java", "*/*/src/test/**/*.java", "clients/python/tests/*.py") for file in Path().glob(pattern)]
-    partly_in_soak = {file.name.removesuffix(".java") for file in sources if SOAK.search(file.read_text(encoding="utf-8"))}
+    results = results_by_name(folder)
+    sources: dict[str, list[Path]] = defaultdict(list)
+    for pattern in ("*/src/test/**/*.java", "*/*/src/test/**/*.java", "clients/python/tests/*.py"):
+        for file in Path().glob(pattern):
+            sources[file.name.removesuffix(".java")].append(file)
     rows = [line for line in PAGE.read_text(encoding="utf-8").splitlines() if line.startswith("|")][2:]
     if not rows:
         yield "The page has no table of promises."
@@ -38,10 +54,17 @@ def problems(folder: Path) -> Iterator[str]:
             yield f"This promise names no test: {row}"
         for test in TEST.finditer(row):
             name, methods = test.groups()
-            if not any(each == name and fnmatchcase(method, methods or "*") for each, method in passed):
+            named = [result for result in results[name] if fnmatchcase(result.method, methods or "*")]
+            if not named:
                 yield f"No report says that {test[0]} has passed. Keep a short form of it in CI."
-            elif not methods and name in partly_in_soak:
-                yield f"Only the soak runs some tests of {test[0]}. Name the methods that CI runs."
+            elif unproven := sorted(result.method for result in named if not result.passed):
+                yield f"These tests of {test[0]} have failed or were skipped: {', '.join(unproven)}"
+            elif not methods:
+                for file in sources[name]:
+                    if SOAK.search(file.read_text(encoding="utf-8")):
+                        yield f"Only the soak runs some tests of {test[0]}. Name the methods that CI runs."
+                    elif not any(file.with_suffix("").match(result.source) for result in named):
+                        yield f"No report says that {file} has passed. Only another class with its name has."
 
 
 if __name__ == "__main__":
