@@ -139,7 +139,7 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
         write = DirectWrite(Kind.REMOVE, route.operation, fallbacks.settings.maps["kv"], None, None, 1000)
         return ShardWrite(route, fallbacks.timeouts).start(write, queues, Turn())
 
-    remove().result(10)
+    remove().result(PATIENCE)
     for _ in range(3):
         if shard_is_slow:
             with held_row(grid, shards, key):
@@ -149,10 +149,10 @@ def test_an_evict_that_is_late_counts_only_where_the_shard_was_quick(
                     removed.result(0.4)
         else:
             removed = remove()
-        removed.result(10)
+        removed.result(PATIENCE)
     if not shard_is_slow:
         # A busy machine makes the shard slow now and then, and such a removal rightly does not count.
         deadline = time.monotonic() + PATIENCE
         while not route.breaker(Work.WRITE).is_open and time.monotonic() < deadline:
-            remove().result(10)
+            remove().result(PATIENCE)
     assert route.breaker(Work.WRITE).is_open is not shard_is_slow

@@ -14,10 +14,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.throughline.mapstore.GridConfigException;
 import io.throughline.mapstore.NearCaches;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,10 +54,6 @@ class EnabledNearCacheTest {
         hazelcast.shutdown();
     }
 
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30));
-    }
-
     private NearCacheStats statistics() {
         return hazelcast.getMap("kv").getLocalMapStats().getNearCacheStats();
     }
@@ -70,7 +64,7 @@ class EnabledNearCacheTest {
             kv.put(key, value);
         }
         long hits = statistics().getHits();
-        soon().until(() ->
+        await().until(() ->
                 kv.get(key).servedBy() == ServedBy.CACHE && statistics().getHits() > hits);
         assertThat(kv.get(key).value()).isEqualTo(value);
         return key;
@@ -81,7 +75,7 @@ class EnabledNearCacheTest {
         String uncopied = grid.freshKey();
         kv.put(uncopied, "far");
 
-        soon().untilAsserted(() -> {
+        await().untilAsserted(() -> {
             List<String> keys = List.of(nearCached("near"), uncopied, nearCached(null));
             long hits = statistics().getHits();
 
@@ -97,7 +91,7 @@ class EnabledNearCacheTest {
 
         kv.putIfAbsent(created, "new");
         long hits = statistics().getHits();
-        soon().until(() ->
+        await().until(() ->
                 hazelcast.getMap("kv").get(created) != null && statistics().getHits() > hits);
         assertThat(kv.get(created))
                 .as("the overlay comes before a copy that the IMap has made")
@@ -143,10 +137,10 @@ class EnabledNearCacheTest {
                 .update("INSERT INTO kv.entries (key, partition, value, written_at) VALUES ('%s', %d, 'new', now())"
                         .formatted(key, partition));
 
-        soon().until(() -> "new".equals(kv.get(key).value()));
+        await().until(() -> "new".equals(kv.get(key).value()));
         assertThat(statistics().getExpirations()).isGreaterThan(expirations);
         other.set(key, "newer");
-        soon().until(() -> "newer".equals(kv.get(key).value()));
+        await().until(() -> "newer".equals(kv.get(key).value()));
     }
 
     @Test

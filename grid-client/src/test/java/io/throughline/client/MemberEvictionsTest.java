@@ -1,5 +1,6 @@
 package io.throughline.client;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -347,8 +348,7 @@ class MemberEvictionsTest {
         }
         awaitAll(told);
 
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(cache.values()).hasSize(39).containsOnly("after the load"));
+        await().untilAsserted(() -> assertThat(cache.values()).hasSize(39).containsOnly("after the load"));
         cache.destroy();
     }
 
@@ -446,9 +446,7 @@ class MemberEvictionsTest {
 
         keys.forEach(key -> assertThat(waiting.of("kv", key)).isNotDone());
 
-        assertThat(timer.submit(calls::getLastCallId))
-                .succeedsWithin(Duration.ofSeconds(20))
-                .isEqualTo(before);
+        assertThat(timer.submit(calls::getLastCallId)).succeedsWithin(PATIENCE).isEqualTo(before);
         assertThat(keys).allMatch(key -> own.has("kv", key));
     }
 

@@ -52,7 +52,7 @@ class OverlayTest {
             ResilientMap<String> kv = client.kv();
             IMap<String, String> owner = client.hazelcast().getMap("kv");
             String neighbour = Partitions.neighbourOf(client.hazelcast(), key);
-            owner.set(key, "old", 1, TimeUnit.MINUTES);
+            owner.set(key, "old", 1, TimeUnit.HOURS);
             psql.setAutoCommit(false);
             statement.execute("SELECT FROM throughline.writer FOR UPDATE");
             var unused = owner.setAsync(neighbour, "held");
@@ -84,7 +84,7 @@ class OverlayTest {
             IMap<String, String> owner = grid.client().getMap("kv");
             String key = grid.freshKey();
             owner.set(key, "new");
-            owner.putTransient(key, "old", 1, TimeUnit.MINUTES);
+            owner.putTransient(key, "old", 1, TimeUnit.HOURS);
             client.kv().get(grid.freshKey());
             // A condition that fails puts its key into the overlay, and evicts nothing.
             assertThat(client.kv().putIfAbsent(key, "other").applied()).isFalse();

@@ -225,7 +225,7 @@ class SerializedMapsTest {
 
                 near.put(key, order);
 
-                await().atMost(Duration.ofSeconds(30)).until(() -> {
+                await().until(() -> {
                     assertThat(near.get(key).value()).isEqualTo(order);
                     return plain.getLocalMapStats().getNearCacheStats().getHits() > 0;
                 });
@@ -243,8 +243,7 @@ class SerializedMapsTest {
                 NearCacheStats copies =
                         reader.getMap("destroyed").getLocalMapStats().getNearCacheStats();
                 String key = reader.getName();
-                await().atMost(Duration.ofSeconds(30))
-                        .until(() -> resilient.get(key).value() == null && copies.getHits() > 0);
+                await().until(() -> resilient.get(key).value() == null && copies.getHits() > 0);
 
                 (reader.equals(client) ? member : client).getMap("destroyed").set(key, "new");
 

@@ -24,10 +24,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +57,7 @@ class NearCachesTest {
     void start(GridDatabase database) {
         grid = EmbeddedGrid.start(database, 2, yaml -> yaml + MAPS, config -> {
             config.setProperty("hazelcast.map.invalidation.batchfrequency.seconds", "3600")
+                    .setProperty("hazelcast.invalidation.reconciliation.interval.seconds", "0")
                     .addMapConfig(new MapConfig("plain"));
             HazelcastSettings.addNearCache(config, "blobs");
             HazelcastSettings.addNearCache(config, "own-whole");
@@ -76,10 +75,6 @@ class NearCachesTest {
         grid.close();
     }
 
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30));
-    }
-
     private static NearCacheStats statistics(IMap<?, ?> map) {
         return map.getLocalMapStats().getNearCacheStats();
     }
@@ -87,7 +82,7 @@ class NearCachesTest {
     private IMap<String, String> rememberedAsAbsent(String name, String key) {
         IMap<String, String> map = client.getMap(name);
         long hits = statistics(map).getHits();
-        soon().until(() -> map.get(key) == null && statistics(map).getHits() > hits);
+        await().until(() -> map.get(key) == null && statistics(map).getHits() > hits);
         return map;
     }
 
@@ -104,10 +99,10 @@ class NearCachesTest {
         IMap<String, String> kv = rememberedAsAbsent("kv", "theirs");
 
         grid.kv().set("theirs", "new");
-        soon().until(() -> "new".equals(kv.get("theirs")));
+        await().until(() -> "new".equals(kv.get("theirs")));
 
         grid.kv().delete("theirs");
-        soon().until(() -> kv.get("theirs") == null);
+        await().until(() -> kv.get("theirs") == null);
     }
 
     @Test
@@ -118,7 +113,7 @@ class NearCachesTest {
 
         grid.kv().evict("direct");
 
-        soon().until(() -> "by SQL".equals(kv.get("direct")));
+        await().until(() -> "by SQL".equals(kv.get("direct")));
     }
 
     @Test
@@ -128,7 +123,7 @@ class NearCachesTest {
         // Only the update has a trigger.
         insert("watched", "updated", "%s; UPDATE watched.entries SET value = 'changed'");
 
-        soon().until(() -> "changed".equals(watched.get("updated")));
+        await().until(() -> "changed".equals(watched.get("updated")));
     }
 
     @Test
@@ -139,7 +134,7 @@ class NearCachesTest {
 
             insert("emptied", key, "TRUNCATE emptied.entries; %s");
 
-            soon().until(() -> "by SQL".equals(emptied.get(key)));
+            await().until(() -> "by SQL".equals(emptied.get(key)));
         }
     }
 
@@ -153,7 +148,7 @@ class NearCachesTest {
         grid.kv().unlock("locked");
         write.join();
 
-        soon().until(() -> "mine".equals(kv.get("locked")));
+        await().until(() -> "mine".equals(kv.get("locked")));
     }
 
     @Test
@@ -166,7 +161,7 @@ class NearCachesTest {
 
             Evictor.of(member).evict("blobs", key).join();
 
-            soon().until(() -> statistics(own).getOwnedEntryCount() == 0);
+            await().until(() -> statistics(own).getOwnedEntryCount() == 0);
             assertThat(statistics(own).getExpirations()).isZero();
         }
     }
@@ -181,7 +176,7 @@ class NearCachesTest {
 
         cleared.clear();
 
-        soon().until(() -> statistics(heard).getInvalidationRequests() >= 40);
+        await().until(() -> statistics(heard).getInvalidationRequests() >= 40);
     }
 
     @Test
@@ -195,7 +190,7 @@ class NearCachesTest {
         assertThat(own.containsValue("2")).isTrue();
         assertThat(own.keySet()).containsExactlyInAnyOrder("a", "b", "c");
         assertThat(own.iterator()).toIterable().hasSize(3);
-        soon().until(() -> "1".equals(own.get("a")) && statistics(own).getHits() > 0);
+        await().until(() -> "1".equals(own.get("a")) && statistics(own).getHits() > 0);
 
         own.removeAll(Predicates.equal("this", "1"));
         assertThat(own.get("a")).isNull();
@@ -218,11 +213,11 @@ class NearCachesTest {
             for (String map : new String[] {"kv", "plain", "watched", "documents"}) {
                 other.getMap(map);
             }
-            soon().until(() -> undeclared() == 1);
+            await().until(() -> undeclared() == 1);
         } finally {
             other.shutdown();
         }
-        soon().until(() -> undeclared() == 0);
+        await().until(() -> undeclared() == 0);
     }
 
     private double undeclared() {

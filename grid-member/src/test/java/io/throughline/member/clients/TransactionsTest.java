@@ -1,5 +1,6 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,7 +13,6 @@ import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
 import io.throughline.member.SharedGrid;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -245,13 +246,16 @@ class TransactionsTest {
 
     @Test
     void a_key_that_cant_be_looked_up_doesnt_stay_locked() {
-        TransactionContext transaction = begin(TransactionType.TWO_PHASE);
+        // The timeout of a transaction also ends its locks.
+        TransactionContext transaction = client.newTransactionContext(
+                new TransactionOptions().setTimeout(BEYOND_PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        transaction.beginTransaction();
         TransactionalMap<String, String> map = transaction.getMap("kv");
 
         assertThat(Refusal.of(() -> map.set("", "v")).code()).isEqualTo("KEY_INVALID");
         transaction.rollbackTransaction();
 
-        await().atMost(Duration.ofSeconds(10)).until(() -> !kv.isLocked(""));
+        await().until(() -> !kv.isLocked(""));
     }
 
     @ParameterizedTest

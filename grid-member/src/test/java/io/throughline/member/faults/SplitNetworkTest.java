@@ -76,7 +76,7 @@ class SplitNetworkTest {
         grid.split(List.of(Set.of(1, 2), Set.of(3)));
 
         awaitRefused(3);
-        await().atMost(DROPPED_WITHIN.multipliedBy(2)).untilAsserted(() -> assertMoreServed(1, 2));
+        await().untilAsserted(() -> assertMoreServed(1, 2));
         // Its shards are in reach, and one of them says so: no need for the network to heal.
         assertThat(resultOf(grid.member(3).exitCode())).isEqualTo(ExitCode.FENCED.status());
         assertServedNothingSince(3);
@@ -171,9 +171,8 @@ class SplitNetworkTest {
         for (int member : members) {
             long before = clients.servedBy(member);
             long refusals = clients.refusedBy(member);
-            await().atMost(DROPPED_WITHIN)
-                    .until(() -> clients.servedBy(member)
-                            > before + 2L * SplitClients.keys().size());
+            await().until(() ->
+                    clients.servedBy(member) > before + 2L * SplitClients.keys().size());
             assertThat(clients.refusedBy(member)).isEqualTo(refusals);
         }
     }

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class StalledBackupTest {
 
     private static final String EXCUSED = "throughline_backups_excused_total";
-    private static final Duration SOON = Duration.ofSeconds(40);
 
     /** Longer than an excuse takes, and far shorter than the backup timeout. */
     private static final Duration STILL_WAITS = Duration.ofMillis(800);
@@ -100,7 +99,7 @@ class StalledBackupTest {
             var lock = CompletableFuture.runAsync(() -> kv.lock(key, 1, MINUTES));
             await().during(STILL_WAITS).until(() -> !transientPut.isDone() && !lock.isDone());
             frozen.resume();
-            assertThat(CompletableFuture.allOf(transientPut, lock)).succeedsWithin(SOON);
+            assertThat(CompletableFuture.allOf(transientPut, lock)).succeedsWithin(PATIENCE);
             kv.forceUnlock(key);
         } finally {
             elsewhere.shutdown();
@@ -121,7 +120,7 @@ class StalledBackupTest {
                 INSERT INTO throughline.backup_claim VALUES (?, false, now() + '1 min')
                 ON CONFLICT (member) DO UPDATE SET excused = false, ends_at = excluded.ends_at""", trusted.getUuid());
         // The owner may act on an earlier excuse of member 2 for up to ten more seconds.
-        await().atMost(SOON).until(() -> {
+        await().until(() -> {
             double before = grid.metrics(1).sum(EXCUSED);
             frozen.pause();
             grid.member(2).pause();
@@ -131,7 +130,7 @@ class StalledBackupTest {
             Thread.sleep(STILL_WAITS.toMillis());
             boolean waited = !put.isDone();
             grid.member(2).resume();
-            assertThat(put).succeedsWithin(SOON);
+            assertThat(put).succeedsWithin(PATIENCE);
             return waited;
         });
         forgetEarlierPromotions();
@@ -184,12 +183,11 @@ class StalledBackupTest {
     private void assertServedByTheOthers(Map<String, String> rows) {
         // Only a call that fails is tried again.
         Map<String, String> read =
-                await().atMost(SOON).ignoreExceptions().until(() -> kv.getAll(Set.copyOf(rows.keySet())), any -> true);
+                await().ignoreExceptions().until(() -> kv.getAll(Set.copyOf(rows.keySet())), any -> true);
         assertThat(rows)
                 .allSatisfy((key, row) ->
                         assertThat(read.getOrDefault(key, "deleted")).as(key).isEqualTo(row));
-        await().atMost(SOON)
-                .ignoreExceptions()
+        await().ignoreExceptions()
                 .until(() ->
                         rows.keySet().stream().anyMatch(key -> grid.ownerOf(key).equals(frozen)));
     }

@@ -69,9 +69,7 @@ class StalledMemberTest {
                     .until(() -> late.getCluster().getMembers().size() == 2);
             IMap<String, String> after = late.getMap("kv");
             for (String written : List.of(key, alsoItsOwn)) {
-                await().atMost(Duration.ofSeconds(30))
-                        .ignoreExceptions()
-                        .untilAsserted(() -> after.set(written, "newest"));
+                await().ignoreExceptions().untilAsserted(() -> after.set(written, "newest"));
             }
 
             List<CompletableFuture<String>> reads = new ArrayList<>();

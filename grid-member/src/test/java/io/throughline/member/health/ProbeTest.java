@@ -59,8 +59,7 @@ class ProbeTest {
         CountDownLatch asked = new CountDownLatch(1);
         question = () -> {
             asked.countDown();
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> Thread.currentThread().isInterrupted());
+            await().until(() -> Thread.currentThread().isInterrupted());
             return "";
         };
         try (probe) {

@@ -15,6 +15,9 @@ public final class Patience {
     /** The system property {@code tests.patience} sets it, in seconds. */
     public static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("tests.patience", 180));
 
+    /** For a timeout of the product that must not fire during a wait, because the test would then pass without its mechanism. */
+    public static final Duration BEYOND_PATIENCE = PATIENCE.multipliedBy(2);
+
     private Patience() {}
 
     public static ConditionFactory await() {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +36,7 @@ class StackedStoresTest {
 
     private static final Table KV = Tables.of(GridMapConfig.withDefaults("kv", ValueFormat.TEXT, "kv", 1 << 20));
     private static final int BATCH_LIMIT = 100;
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration LONG = BEYOND_PATIENCE;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Integer> heights = new CopyOnWriteArrayList<>();

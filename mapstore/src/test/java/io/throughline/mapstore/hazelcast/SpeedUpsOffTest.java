@@ -90,7 +90,7 @@ class SpeedUpsOffTest {
         List<String> keys = keysOfOnePartition(grid, 8);
         // Hazelcast chooses the order, so each key is the failing one once.
         for (String failing : keys) {
-            keys.forEach(key -> grid.kv().set(key, "old", 1, TimeUnit.MINUTES));
+            keys.forEach(key -> grid.kv().set(key, "old", 1, TimeUnit.HOURS));
             Map<String, String> entries =
                     keys.stream().collect(Collectors.toMap(key -> key, key -> key.equals(failing) ? "bad" : "new"));
 

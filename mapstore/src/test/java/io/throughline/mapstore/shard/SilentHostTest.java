@@ -1,5 +1,7 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,10 +149,10 @@ class SilentHostTest {
     /** A migration has such a socket timeout. */
     @Test
     void a_long_socket_timeout_holds_for_statements_and_not_for_a_login() throws SQLException {
-        ShardConnections connections = connections(limits(SECOND, MINUTE, Tls.DISABLE));
+        ShardConnections connections = connections(limits(SECOND, BEYOND_PATIENCE, Tls.DISABLE));
 
         assertThat(connectLater(connections.host(frozen)))
-                .failsWithin(HALF_A_MINUTE)
+                .failsWithin(PATIENCE)
                 .withThrowableThat()
                 .withCauseInstanceOf(SQLException.class);
         // On a busy machine, a login that succeeds can take longer than a second.
@@ -172,9 +174,7 @@ class SilentHostTest {
 
             promote();
 
-            await().atMost(HALF_A_MINUTE)
-                    .ignoreExceptions()
-                    .untilAsserted(() -> pool.connect().close());
+            await().ignoreExceptions().untilAsserted(() -> pool.connect().close());
         }
     }
 
@@ -187,7 +187,7 @@ class SilentHostTest {
                 1,
                 SECOND,
                 new SimpleMeterRegistry());
-        await().atMost(HALF_A_MINUTE).until(() -> logins.get() >= 1);
+        await().until(() -> logins.get() >= 1);
 
         pool.close();
 
@@ -202,8 +202,7 @@ class SilentHostTest {
         MeterRegistry meters = new SimpleMeterRegistry();
         try (ShardPool pool = new ShardPool("shard-1", primary(MINUTE, Tls.DISABLE, successor), 6, 6, SECOND, meters)) {
             // HikariCP tests only connections that have been idle for half a second.
-            await().atMost(HALF_A_MINUTE)
-                    .during(SECOND)
+            await().during(SECOND)
                     .until(() ->
                             meters.get("hikaricp.connections.creation").timer().count() == 6);
             proxy.holdToServer();

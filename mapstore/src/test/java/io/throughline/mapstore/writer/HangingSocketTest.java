@@ -19,7 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class HangingSocketTest {
 
     @Test
-    void a_put_that_hangs_in_its_lanes_socket_is_answered_in_its_own_time(GridDatabase database) throws Exception {
+    void a_put_that_hangs_in_its_lanes_socket_ends_as_unknown_and_the_next_put_succeeds(GridDatabase database)
+            throws Exception {
         hangAPut(database);
     }
 

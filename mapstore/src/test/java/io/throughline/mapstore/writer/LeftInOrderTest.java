@@ -80,7 +80,14 @@ class LeftInOrderTest {
     @Test
     void a_shard_that_does_not_answer_holds_up_neither_the_shutdown_nor_the_others(GridDatabase database)
             throws Exception {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1)) {
+        // No timeout may end the wait for the shard.
+        String limits = """
+                connections: {socket-timeout: 9m}
+                write: {timeout: 10m}
+                read: {timeout: 10m}
+                fallback: {direct-timeout: 10m}
+                """;
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1, yaml -> yaml + limits)) {
             Node hung = database.shards().shard("shard-1").primary();
             database.shards().pause(hung);
             try {

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -109,6 +110,7 @@ class LostAnswerTest {
 
     @Test
     void after_an_unknown_outcome_the_entry_is_evicted_and_the_next_read_asks_the_shard() throws Exception {
+        shard.grid.kv().set(shard.key, "outlasts the test unless it is evicted", 1, TimeUnit.HOURS);
         shard.proxy.holdToServer();
         shard.proxy.refuseNew(true);
         CompletableFuture<Void> put =
@@ -123,7 +125,7 @@ class LostAnswerTest {
 
     /** They wait without a thread until their lane begins them, and it has the first one's 4 s to fight with its connection. */
     @Test
-    void puts_that_come_while_their_lane_hangs_are_answered_in_their_own_time() {
+    void puts_that_come_while_their_lane_hangs_are_refused() {
         putWhileTheLaneHangs();
     }
 

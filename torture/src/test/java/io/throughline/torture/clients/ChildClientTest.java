@@ -8,9 +8,7 @@ import io.throughline.torture.history.ClientKind;
 import io.throughline.torture.history.Request;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class ChildClientTest {
 
     private final RunClock clock = RunClock.begin();

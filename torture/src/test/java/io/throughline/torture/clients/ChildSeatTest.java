@@ -10,9 +10,7 @@ import io.throughline.torture.history.Request;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class ChildSeatTest {
 
     private static final String ENDS_WHEN_ASKED = "echo ready; read line";

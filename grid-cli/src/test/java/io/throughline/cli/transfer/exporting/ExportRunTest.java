@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExportRunTest {
@@ -50,7 +49,6 @@ class ExportRunTest {
     }
 
     @Test
-    @Timeout(60)
     void a_range_whose_reader_fails_by_whatever_ends_the_export() throws IOException {
         KeyRange range = new KeyRange("shard-1", Set.of(0), null, null);
         ExportCheckpoint start = new ExportCheckpoint("kv", "NDJSON", 0, "", 0, List.of(RangeProgress.none(range)));

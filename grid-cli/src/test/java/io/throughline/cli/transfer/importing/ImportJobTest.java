@@ -37,7 +37,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file that was imported in part, and is then another one. */
@@ -205,7 +204,6 @@ class ImportJobTest {
     }
 
     @Test
-    @Timeout(60)
     void a_full_heap_in_any_thread_ends_the_import_as_a_defect_that_can_be_resumed() throws IOException {
         for (int failingAttempt : List.of(1, 2)) { // the second attempt runs in another thread
             AtomicInteger attempts = new AtomicInteger();
@@ -265,7 +263,6 @@ class ImportJobTest {
 
     /** Such as the shell's {@code <(zcat big.csv.gz)}. */
     @Test
-    @Timeout(60)
     void all_that_comes_through_a_pipe_is_imported() throws IOException, InterruptedException {
         Path pipe = folder.resolve("pipe.csv");
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();

@@ -124,7 +124,7 @@ class CombiningTest {
             answers();
             return grid.combinedWrites() > before;
         });
-        kv.set(key, "x", 1, TimeUnit.MINUTES);
+        kv.set(key, "x", 1, TimeUnit.HOURS);
         PROCESSED.set(0);
     }
 
@@ -276,7 +276,7 @@ class CombiningTest {
     @Test
     void a_stored_call_that_times_out_before_its_turn_is_unknown_and_its_key_is_evicted() throws Exception {
         duringTheCommit(
-                () -> List.of(kv.putAsync(key, "a", 1, TimeUnit.MINUTES), append("b")),
+                () -> List.of(kv.putAsync(key, "a", 1, TimeUnit.HOURS), append("b")),
                 () -> Partitions.onPartitionThread(owner, key, store -> {
                     store.getOffloadedOperations().forEach(CombiningTest::exceedCallTimeout);
                     return true;
@@ -516,7 +516,7 @@ class CombiningTest {
 
     private CompletableFuture<?> send(Put put) {
         return client.getMap("kv")
-                .setAsync(key, new AttemptEnvelope(put.attempt().attempt(), put.value()), 1, TimeUnit.MINUTES)
+                .setAsync(key, new AttemptEnvelope(put.attempt().attempt(), put.value()), 1, TimeUnit.HOURS)
                 .toCompletableFuture();
     }
 
@@ -532,7 +532,7 @@ class CombiningTest {
     }
 
     private CompletionStage<?> put(String value) {
-        return kv.putAsync(key, value, 1, TimeUnit.MINUTES);
+        return kv.putAsync(key, value, 1, TimeUnit.HOURS);
     }
 
     private CompletionStage<?> append(String suffix) {

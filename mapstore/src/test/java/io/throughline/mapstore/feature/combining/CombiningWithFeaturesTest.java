@@ -131,7 +131,9 @@ class CombiningWithFeaturesTest {
                 settings -> settings.addMapConfig(new MapConfig("plain-timed").setTimeToLiveSeconds(9 * 3_600)));
         member = grid.member(0);
         config = Throughline.of(member).orElseThrow().config();
-        client = grid.newClient(settings -> settings.addNearCacheConfig(new NearCacheConfig("app-watched")));
+        // Reconciliation would make up for a missing invalidation after a minute.
+        client = grid.newClient(settings -> settings.addNearCacheConfig(new NearCacheConfig("app-watched"))
+                .setProperty("hazelcast.invalidation.reconciliation.interval.seconds", "0"));
     }
 
     @AfterAll
@@ -191,7 +193,7 @@ class CombiningWithFeaturesTest {
                         map.setAsync(1L, "a"),
                         map.submitToKey(1L, entry -> entry.setValue(null)),
                         map.submitToKey(1L, entry -> entry.setValue("b")),
-                        map.setAsync(1L, "c", 1, TimeUnit.MINUTES))));
+                        map.setAsync(1L, "c", 1, TimeUnit.HOURS))));
 
         assertThat(map.keySet(Predicates.in("this", "x", "a", "b"))).isEmpty();
         assertThat(map.keySet(Predicates.equal("this", "c"))).containsExactly(1L);

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.transport;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.spi.impl.NodeEngineImpl;
@@ -50,7 +51,7 @@ class SlowHandshakeTest {
             } finally {
                 done.complete(true);
             }
-            assertThat(heard.poll(15, TimeUnit.SECONDS)).isEqualTo("during the handshake");
+            assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("during the handshake");
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static io.throughline.mapstore.hazelcast.Partitions.SHARD;
 import static io.throughline.mapstore.hazelcast.Partitions.inBackground;
 import static java.util.concurrent.TimeUnit.HOURS;
@@ -22,7 +24,6 @@ import io.throughline.mapstore.fixture.HeldRow;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -50,7 +51,13 @@ class TransactionLocksTest {
 
     @BeforeAll
     void start(GridDatabase database) {
-        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "write: {timeout: 60s}\n");
+        // A call that nothing wakes would be sent again after its timeout.
+        grid = EmbeddedGrid.start(
+                database,
+                1,
+                yaml -> yaml + "write: {timeout: 60s}\n",
+                config -> config.setProperty(
+                        "hazelcast.operation.call.timeout.millis", Long.toString(BEYOND_PATIENCE.toMillis())));
         member = grid.member(0);
         client = grid.newClient();
         kv = client.getMap("kv");
@@ -79,8 +86,8 @@ class TransactionLocksTest {
             held.letGo();
         }
 
-        assertThat(transaction.get(30, SECONDS)).isEqualTo("1");
-        assertThat(replace.get(30, SECONDS)).isFalse();
+        assertThat(resultOf(transaction)).isEqualTo("1");
+        assertThat(resultOf(replace)).isFalse();
     }
 
     @Test
@@ -105,7 +112,7 @@ class TransactionLocksTest {
             held.letGo();
         }
 
-        assertThat(transactions).map(each -> each.get(30, SECONDS)).containsExactly("1", "2", "3");
+        assertThat(transactions).map(each -> resultOf(each)).containsExactly("1", "2", "3");
         assertThat(kv.isLocked(key)).isFalse();
     }
 
@@ -116,7 +123,7 @@ class TransactionLocksTest {
 
         kv.unlock(key);
 
-        assertThat(transactions).map(each -> each.get(30, SECONDS)).containsExactly("1", "2");
+        assertThat(transactions).map(each -> resultOf(each)).containsExactly("1", "2");
         assertThat(kv.isLocked(key)).isFalse();
     }
 
@@ -129,7 +136,7 @@ class TransactionLocksTest {
             held.letGo();
         }
 
-        assertThat(transaction.get(30, SECONDS)).isEqualTo("1");
+        assertThat(resultOf(transaction)).isEqualTo("1");
     }
 
     @Test
@@ -145,7 +152,7 @@ class TransactionLocksTest {
             held.letGo();
         }
 
-        assertThat(List.of(get, processor)).map(read -> read.get(30, SECONDS)).containsOnly("earlier");
+        assertThat(List.of(get, processor)).map(read -> resultOf(read)).containsOnly("earlier");
         kv.unlock(key);
     }
 
@@ -159,7 +166,7 @@ class TransactionLocksTest {
             held.letGo();
         }
 
-        assertThat(transaction.get(30, SECONDS)).isEqualTo("1");
+        assertThat(resultOf(transaction)).isEqualTo("1");
         assertThat(kv.isLocked(key)).isFalse();
     }
 
@@ -173,8 +180,8 @@ class TransactionLocksTest {
 
         transaction.commitTransaction();
 
-        assertThat(put.get(30, SECONDS)).isEqualTo("committed");
-        await().atMost(Duration.ofSeconds(10)).until(() -> heard, List.of("committed", "woken")::equals);
+        assertThat(resultOf(put)).isEqualTo("committed");
+        await().until(() -> heard, List.of("committed", "woken")::equals);
     }
 
     @Test
@@ -185,7 +192,7 @@ class TransactionLocksTest {
 
         assertThatThrownBy(transaction::commitTransaction).hasMessageContaining("VALUE_TEXT_INVALID");
 
-        assertThat(put.get(20, SECONDS)).isEqualTo("0");
+        assertThat(resultOf(put)).isEqualTo("0");
         transaction.rollbackTransaction();
     }
 
@@ -223,8 +230,10 @@ class TransactionLocksTest {
         return next;
     }
 
+    /** The timeout of a transaction also ends its locks. */
     private TransactionContext begin() {
-        TransactionContext transaction = client.newTransactionContext();
+        TransactionContext transaction =
+                client.newTransactionContext(new TransactionOptions().setTimeout(BEYOND_PATIENCE.toSeconds(), SECONDS));
         transaction.beginTransaction();
         return transaction;
     }
@@ -249,8 +258,7 @@ class TransactionLocksTest {
     }
 
     private void awaitAStoreThatWaits() {
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
+        await().until(() -> grid.database().sum("SELECT count(*) FROM pg_locks WHERE NOT granted") > 0);
     }
 
     private static final class Reads implements EntryProcessor<String, String, String>, ReadOnly {
