@@ -165,8 +165,9 @@ class ConfiguredMapsTest {
         List.of("shard-1", "shard-2").forEach(shard -> grid.database().execute(shard, sql));
     }
 
+    /** After two minutes, the purge stops waiting for the listener of an opened map. That must not end a wait. */
     private static ConditionFactory soon() {
-        return await();
+        return await().atMost(Duration.ofMinutes(1));
     }
 
     private void awaitLine(String text) {
