@@ -56,6 +56,10 @@ class GridUnderTest:
         finally:
             self._signal(member, signal.SIGCONT)
 
+    def freeze_for_good(self, member: str) -> None:
+        """With the default settings the member is expelled and ended, and the grid's supervisor starts it again."""
+        self._signal(member, signal.SIGSTOP)
+
     def kill_members(self) -> None:
         """The grid's supervisor starts them again."""
         for member in self.members:

@@ -134,11 +134,10 @@ def test_past_saturation_memory_is_bounded_and_the_client_recovers(client: throu
     assert after.put_seconds(0.99) < 1
 
 
-def test_with_a_member_frozen_for_twenty_seconds(load: SteadyLoad, members: GridUnderTest):
+def test_with_a_member_frozen_until_it_is_replaced(load: SteadyLoad, members: GridUnderTest):
     begun = time.monotonic()
-    with members.stalled(members.members[0]):
-        time.sleep(20)
-    time.sleep(2)  # It learns that it has been removed.
+    members.freeze_for_good(members.members[0])
+    time.sleep(20)
     assert_rate_is_held(load, begun, when_well(members))
 
 

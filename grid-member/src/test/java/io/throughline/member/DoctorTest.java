@@ -273,6 +273,7 @@ class DoctorTest {
                 .classPath(List.of(folder, Path.of(System.getProperty("java.class.path"))))
                 .jvmOption("-XX:TieredStopAtLevel=1")
                 .jvmOption("-Djava.util.concurrent.ForkJoinPool.common.parallelism=1")
+                .systemProperty("throughline.max.silence.seconds", "11")
                 .environment("LD_PRELOAD", faketime())
                 .environment("FAKETIME", "+6s")
                 .environment("FAKETIME_DONT_FAKE_MONOTONIC", "1")

@@ -132,6 +132,9 @@ record GridFolder(Path path, List<Integer> memberPorts) {
                 .home(path.resolve("members").resolve(name))
                 .port(memberPorts.get(number - 1))
                 .heap("256m")
+                // Tests stall these members or fill their heaps, and need them to stay. A later value overrides this
+                // one.
+                .systemProperty("throughline.max.silence.seconds", "11")
                 // These members live for seconds: compiling well costs more than it brings.
                 .jvmOption("-XX:TieredStopAtLevel=1");
     }

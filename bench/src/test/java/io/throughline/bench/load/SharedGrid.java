@@ -37,7 +37,10 @@ final class SharedGrid implements BeforeAllCallback, ParameterResolver {
 
         static Started now() {
             Path folder = TemporaryFolder.create("throughline-bench");
-            LocalGridConfig config = LocalGridConfig.in(folder.resolve("grid")).withHeap("256m");
+            // A member that one test freezes must still be there for the next.
+            LocalGridConfig config = LocalGridConfig.in(folder.resolve("grid"))
+                    .withHeap("256m")
+                    .withJvmOptions(List.of("-Dthroughline.max.silence.seconds=11"));
             MemberSite withMaps = new MemberSite() {
                 @Override
                 public List<String> addresses(List<Integer> ports) {
