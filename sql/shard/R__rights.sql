@@ -12,6 +12,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".backup_claim TO "${member_ro
 -- Members write receipts for attempts, and resilient clients ask for them.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".receipt, "${schema}".receipt_writer TO "${member_role}";
 GRANT EXECUTE ON FUNCTION "${schema}".taken_attempts TO "${member_role}";
+-- Members end the sessions of senders that have stalled.
+GRANT EXECUTE ON FUNCTION "${schema}".waiting_senders, "${schema}".waiting_senders_as_owner TO "${member_role}";
 
 -- Members and resilient clients write to users' own tables with these.
 GRANT SELECT, INSERT, UPDATE, DELETE ON "${schema}".row_guard TO "${member_role}";

@@ -62,10 +62,11 @@ class TcpProxy:
         self._holding = words
 
     def deliver(self) -> None:
-        """Returns when the server has run what was kept."""
+        """Returns when the server has run what was kept, unless a member has ended that session."""
         server, data = self._held
-        server.sendall(data)
-        server.shutdown(socket.SHUT_WR)
+        with contextlib.suppress(OSError):
+            server.sendall(data)
+            server.shutdown(socket.SHUT_WR)
         self._held_answers.join(PATIENCE)
 
     def fall_silent(self) -> None:

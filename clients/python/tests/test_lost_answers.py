@@ -142,6 +142,13 @@ def test_a_members_delete_waits_for_an_insert_that_has_passed_its_cutoff(abandon
     assert shards.value("kv", key) is None
 
 
+def test_a_client_that_stalls_before_its_commit_does_not_hold_up_a_members_delete(abandon, kv, proxy, key, shards):
+    abandon("put_if_absent", "SET CONSTRAINTS")
+    kv.delete(key)
+    proxy.deliver()
+    assert shards.value("kv", key) is None
+
+
 def test_the_key_of_an_unknown_write_is_evicted_after_its_cutoff(map, kv, proxy, key):
     map.put_if_absent(key, "old")
     proxy.hold_from(key.encode())

@@ -7,7 +7,6 @@ import io.throughline.admin.users.UserRoles;
 import io.throughline.admin.users.UserTransaction;
 import io.throughline.admin.users.UsersCheck;
 import io.throughline.mapstore.config.Credentials;
-import io.throughline.mapstore.config.Durability;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Right;
 import io.throughline.mapstore.config.Secret;
@@ -64,11 +63,10 @@ public final class GridUsers {
         UserRoles roles = new UserRoles(config);
         String create = "Create the groups " + String.join(", ", roles.groups()) + " and the administrator "
                 + roles.administrator() + ", if they are missing.";
-        return config.durability() == Durability.STANDBYS
-                ? List.of(
-                        create,
-                        "Grant pg_read_all_stats to the owner of the tables, whose function shows users the standbys.")
-                : List.of(create);
+        return List.of(
+                create,
+                "Grant pg_read_all_stats and pg_signal_backend to the owner of the tables, whose functions show users"
+                        + " any standbys and end the sessions of stalled resilient clients.");
     }
 
     /** Continues {@link ShardServers#script} with the groups and the first administrator. It has the password's verifier only. */
@@ -82,9 +80,14 @@ public final class GridUsers {
      * @param administratorPassword null leaves out the first administrator
      */
     public UserChanges setUp(@Nullable Secret administratorPassword) {
-        return administratorPassword == null
-                ? change(UserTransaction::createGroups)
-                : add(administrator(config), administratorPassword, List.of(UserRight.of(Right.ADMINISTER)));
+        return change(transaction -> {
+            transaction.createGroups();
+            transaction.allowEndingStalledClients();
+            if (administratorPassword != null) {
+                transaction.add(
+                        administrator(config), administratorPassword, false, List.of(UserRight.of(Right.ADMINISTER)));
+            }
+        });
     }
 
     /**

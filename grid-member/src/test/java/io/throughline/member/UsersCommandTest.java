@@ -1,5 +1,6 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -449,6 +450,30 @@ class UsersCommandTest {
                 server.execute("shop", "DROP SCHEMA seen CASCADE; DROP FOREIGN DATA WRAPPER none_at_all CASCADE");
             }
         }
+    }
+
+    @Test
+    void members_can_end_a_users_stalled_client_but_not_its_other_sessions() throws SQLException {
+        assertThat(grid.users("setup").expect(0).toString())
+                .contains("until a superuser runs: GRANT pg_signal_backend");
+        grid.add("sam --write kv").expect(0);
+        String url = "jdbc:postgresql://" + grid.older.address() + "/shop?ApplicationName=";
+        String endAll = """
+                SELECT outcome FROM (SELECT array_agg(mark) AS marks FROM throughline.waiting_senders_as_owner('{}', '{}')) AS seen,
+                    throughline.waiting_senders_as_owner(marks, marks)""";
+        try (Connection own = DriverManager.getConnection(url + "psql", "sam", grid.password);
+                Connection client =
+                        DriverManager.getConnection(url + "throughline+resilient+client", "sam", grid.password)) {
+            Queries.execute(own, "BEGIN");
+            Queries.execute(client, "BEGIN");
+            assertThatThrownBy(() -> grid.as("sam", grid.older, endAll)).hasMessageContaining("permission denied");
+
+            await().until(() -> grid.as("throughline", grid.older, endAll).contains("ENDED"));
+
+            await().until(() -> !client.isValid(60));
+            assertThat(own.isValid(60)).isTrue();
+        }
+        grid.users("remove sam").expect(0);
     }
 
     @Test

@@ -106,6 +106,17 @@ public enum PreparationStep {
             ORDER BY permitted DESC, name DESC
             LIMIT 1"""),
 
+    // sql/shard/V10__stalled_senders.sql limits what members can do with these rights of the owner.
+    STALLED_CLIENTS(
+            "Let a function of the owner see and end the sessions of users' stalled resilient clients.", false, """
+            SELECT DISTINCT ON (needed) format('GRANT %I TO %I', name, owner.rolname), '',
+                   pg_has_role(name, 'USAGE WITH ADMIN OPTION')
+                       OR me.rolcreaterole AND current_setting('server_version_num')::int < 160000 AS permitted
+            FROM pg_roles AS me, pg_roles AS owner, (VALUES ('pg_signal_backend'::name, 'pg_signal_backend'::name),
+                ('pg_read_all_stats', 'pg_read_all_stats'), ('pg_read_all_stats', 'pg_monitor')) AS wanted (needed, name)
+            WHERE me.rolname = current_user AND owner.rolname = ${owner} AND NOT pg_has_role(owner.oid, needed, 'USAGE')
+            ORDER BY needed, permitted DESC, name DESC"""),
+
     // A role such as app_admins may serve another purpose, so a group is known by its comment or by our name.
     GROUPS("Create the groups of the grid's users. Administrators may do whatever members may.", true, """
             WITH groups AS (

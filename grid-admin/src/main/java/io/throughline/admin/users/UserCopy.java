@@ -143,6 +143,7 @@ public final class UserCopy {
         try (UserTransaction groups = new UserTransaction(alone, false)) {
             groups.begin(administrators.andThen(Administrator::credentials));
             groups.createGroups();
+            groups.allowEndingStalledClients();
             notes.addAll(groups.commit().notes());
         }
         try (Connection server = connect(shard)) {

@@ -113,6 +113,16 @@ public record UserRoles(GridConfig config) {
                 : List.of();
     }
 
+    /** Returns the missing grants with which members end users' stalled sessions, except that of {@link #missingStatistics}. */
+    List<ServerChange> missingForStalledClients(Connection connection) throws SQLException {
+        List<String> statistics = missingStatistics(connection).stream()
+                .map(ServerChange::statement)
+                .toList();
+        return PreparationStep.STALLED_CLIENTS.missing(connection, Map.of("owner", owner(connection))).stream()
+                .filter(grant -> !statistics.contains(grant.statement()))
+                .toList();
+    }
+
     static String verifier(Secret password) {
         try {
             return PasswordUtil.encodeScramSha256(password.value().toCharArray());
@@ -137,6 +147,7 @@ public record UserRoles(GridConfig config) {
                     .append(setting("member", configuredOwner()))
                     .append(PreparationStep.STATISTICS.script());
         }
+        script.append(setting("owner", configuredOwner())).append(PreparationStep.STALLED_CLIENTS.script());
         return script.toString();
     }
 

@@ -128,6 +128,20 @@ public final class UserTransaction implements AutoCloseable {
         });
     }
 
+    /** Only the set-up makes these grants, so that adding a user does not bring back what an administrator has revoked. */
+    public void allowEndingStalledClients() {
+        onEach((shard, connection) -> {
+            for (ServerChange grant : roles.missingForStalledClients(connection)) {
+                if (dryRun || grant.permitted()) {
+                    run(shard, connection, grant.statement());
+                } else {
+                    notes.add("A user's resilient client that stalls can keep its rows locked until a superuser runs: "
+                            + grant.statement());
+                }
+            }
+        });
+    }
+
     /** @param resetPassword whether a role that Throughline did not make gets the password too */
     public void add(String name, @Nullable Secret password, boolean resetPassword, List<UserRight> rights) {
         List<UserRight> wanted = new ArrayList<>(rights);

@@ -2,6 +2,7 @@ package io.throughline.mapstore.store;
 
 import io.throughline.mapstore.batch.ShardLanes;
 import io.throughline.mapstore.shard.ShardPool;
+import io.throughline.mapstore.writer.SenderWatch;
 import io.throughline.mapstore.writer.ShardWriter;
 import io.throughline.mapstore.writer.WriterKeeper;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class MemberShard implements AutoCloseable {
     private final ShardAccess access;
     private final ShardWriter writer;
     private final ShardLanes lanes;
+    private final SenderWatch senders;
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
     private volatile @Nullable WriterKeeper keeper;
 
@@ -32,6 +34,7 @@ public final class MemberShard implements AutoCloseable {
         this.access = access;
         this.writer = writer;
         this.lanes = lanes;
+        this.senders = new SenderWatch(access.pool());
     }
 
     public String name() {
@@ -62,6 +65,7 @@ public final class MemberShard implements AutoCloseable {
     /** Begins to keep the member's right to write, and starts the tasks. The arguments are those of {@link WriterKeeper}. */
     public void open(BooleanSupplier joined, BooleanSupplier leftInOrder) {
         keeper = new WriterKeeper(pool(), writer, joined, leftInOrder);
+        senders.start();
         tasks.forEach(Task::start);
     }
 
@@ -76,6 +80,7 @@ public final class MemberShard implements AutoCloseable {
     public void close() {
         endTasks();
         lanes.close();
+        senders.close();
         WriterKeeper opened = keeper;
         if (opened != null) {
             opened.end();

@@ -164,7 +164,7 @@ class OneServerTest {
 
     @Test
     void an_upgrade_does_not_queue_behind_a_dump() throws SQLException {
-        grid.execute("DELETE FROM throughline.flyway_schema_history WHERE version >= '3'");
+        grid.execute("DELETE FROM throughline.flyway_schema_history WHERE version::int >= 3");
         try (Connection dump = server.connect(grid.database());
                 Statement statement = dump.createStatement()) {
             statement.execute("BEGIN; LOCK throughline.grid IN ACCESS SHARE MODE");
