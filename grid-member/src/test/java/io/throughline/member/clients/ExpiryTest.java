@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
 import io.throughline.member.SharedGrid;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,28 +31,36 @@ class ExpiryTest {
         String given0 = grid.freshKey();
         kv.set(given0, "put", 0, TimeUnit.SECONDS);
         rows.overwrite("kv", given0, "changed by SQL");
-        long sent = System.nanoTime();
-        kv.set(key, "put");
-        long written = System.nanoTime();
-        rows.overwrite("kv", key, "changed by SQL");
 
-        assertThat(trafficOfAGet("put")).as("memory serves it").isEqualTo(new Traffic(0, 0));
-        // Hazelcast keeps time in whole seconds, from some moment within the set.
-        Memory.awaitGone(kv, key, written + Memory.TTL.plusSeconds(3).toNanos());
-        assertThat(System.nanoTime() - sent)
-                .isGreaterThanOrEqualTo(Memory.TTL.minusSeconds(1).toNanos());
-
-        assertThat(trafficOfAGet("changed by SQL")).as("the shard serves it").isEqualTo(new Traffic(0, 1));
-        assertThat(trafficOfAGet("changed by SQL")).as("memory again").isEqualTo(new Traffic(0, 0));
-        assertThat(kv.getEntryView(key).getTtl())
-                .as("what was refilled expires as well")
-                .isEqualTo(Memory.TTL.toMillis());
+        // Reading the members' metrics can take seconds, so none of that falls into an entry's time to live.
+        assertThat(Traffic.during(grid, this::setAndReadUntilExpired))
+                .as("memory serves it")
+                .isEqualTo(new Traffic(1, 0));
+        assertThat(Traffic.during(grid, this::readTwice))
+                .as("the shard serves it once")
+                .isEqualTo(new Traffic(0, 1));
         Memory.awaitGone(kv, given0);
         assertThat(kv.get(given0)).isEqualTo("changed by SQL");
     }
 
-    private Traffic trafficOfAGet(String expected) {
-        return Traffic.during(grid, () -> assertThat(kv.get(key)).isEqualTo(expected));
+    private void setAndReadUntilExpired() {
+        long sent = System.nanoTime();
+        kv.set(key, "put");
+        long written = System.nanoTime();
+        assertThat(kv.get(key)).isEqualTo("put");
+        rows.overwrite("kv", key, "changed by SQL");
+
+        // Hazelcast keeps time in whole seconds, from some moment within the set.
+        Memory.awaitGone(kv, key, written + Memory.TTL.plusSeconds(3).toNanos());
+        assertThat(System.nanoTime() - sent)
+                .isGreaterThanOrEqualTo(Memory.TTL.minusSeconds(1).toNanos());
+    }
+
+    private void readTwice() {
+        assertThat(List.of(kv.get(key), kv.get(key))).containsOnly("changed by SQL");
+        assertThat(kv.getEntryView(key).getTtl())
+                .as("what was refilled expires as well")
+                .isEqualTo(Memory.TTL.toMillis());
     }
 
     @Test
