@@ -163,8 +163,10 @@ hazelcast:
     hazelcast.partition.count: 271
     # Listen on the address above and on no other.
     hazelcast.socket.bind.any: false
-    # A member that is silent for this long is dropped, and its backup replicas take over. By then it has refused reads and
-    # writes, and what it held has expired: 4 s of tolerance, two heartbeats, and the time to live.
+    # The others replace a grid-member that is silent for this long (docs/operations/members.md).
+    # throughline.max.silence.seconds: 2
+    # Any member that is silent for this long is replaced. By then it has refused reads and writes, and what it held has
+    # expired: 4 s of tolerance, two heartbeats, and the time to live.
     hazelcast.heartbeat.interval.seconds: 1
     hazelcast.max.no.heartbeat.seconds: 11
     # Two members that hear the oldest one and not each other: after so many heartbeats it drops one of them.

@@ -16,14 +16,12 @@ import io.throughline.admin.move.Mover;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localmembers.MemberProcessBuilder;
 import io.throughline.localpostgres.Secrets;
-import io.throughline.localpostgres.Shard;
 import io.throughline.mapstore.config.Credentials;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.Secret;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.internal.Administrator;
 import io.throughline.member.pages.MemberPages;
-import io.throughline.tls.GridTls;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -44,7 +42,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,8 +57,6 @@ class RollingUpgradeTest {
 
     private static final int MEMBERS = 3;
     private static final String DATABASE = "rolling";
-    private static final String SECURITY_ROLES =
-            "throughline_admin, throughline_admins, throughline_monitors, throughline_processors, throughline_users";
     private static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
     private final GridFolder folder = GridFolder.create(MEMBERS);
@@ -70,28 +65,17 @@ class RollingUpgradeTest {
     private final String password = UUID.randomUUID().toString();
 
     private final SharedGrid beside;
+    private final SeparateGrid grid;
 
     RollingUpgradeTest(SharedGrid beside) {
         this.beside = beside;
-    }
-
-    @BeforeEach
-    void create_the_databases() {
-        for (Shard shard : beside.shards().shards()) {
-            beside.sql(shard.name()).update("CREATE DATABASE " + DATABASE + " OWNER throughline_owner");
-        }
-        folder.writeConfig(new GridFolder.MemberConfig(
-                folder.configDirectory(), DATABASE, beside.shards(), folder.memberAddresses(), yaml -> yaml));
+        this.grid = SeparateGrid.create(beside, DATABASE, folder, yaml -> yaml);
     }
 
     @AfterEach
     void remove_the_grid() {
         members.forEach(MemberProcess::kill);
-        for (Shard shard : beside.shards().shards()) {
-            beside.sql(shard.name()).update("DROP DATABASE IF EXISTS " + DATABASE + " WITH (FORCE)");
-            beside.sql(shard.name()).update("DROP ROLE IF EXISTS " + SECURITY_ROLES);
-        }
-        folder.close();
+        grid.close();
     }
 
     @Test
@@ -251,7 +235,7 @@ class RollingUpgradeTest {
         folder.keepWhatTheFirstReleaseKnows();
         Files.writeString(settings(), moreMaps + "  notes: {value-format: text, semantics: plain}\n", APPEND);
         tables.declareIn(settings());
-        ClientConfig administrator = secureWith(release);
+        ClientConfig administrator = grid.secureWith(release, password);
         start(release);
         return HazelcastClient.newHazelcastClient(administrator);
     }
@@ -287,28 +271,6 @@ class RollingUpgradeTest {
         try (URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new), null)) {
             assertThat(loader.resources("io/throughline")).hasSize(1);
         }
-    }
-
-    /** Has a release make the certificates and the roles, and returns the settings of a client that logs in as its administrator. */
-    private ClientConfig secureWith(List<Path> release) throws IOException, InterruptedException {
-        String config = "--config=" + folder.configDirectory();
-        Path passwordFile = Files.createTempFile(folder.path(), "administrator", ".password");
-        Files.writeString(passwordFile, password);
-        Files.writeString(settings(), "security: {mode: require}\n", APPEND);
-        EarlierRelease.gridMember(release, "certificates", config);
-        EarlierRelease.gridMember(
-                release,
-                "users",
-                "setup",
-                config,
-                "--password-file=" + passwordFile,
-                "--postgres-user=postgres",
-                "--postgres-password-file=" + beside.shards().secrets().postgres());
-        return GridTls.login(
-                SharedGrid.clientConfig(folder),
-                folder.configDirectory().resolve("tls/ca.pem"),
-                "throughline_admin",
-                password);
     }
 
     /** Finds what the last call has left, and then puts and evicts. On a plain map, an eviction deletes the row. */

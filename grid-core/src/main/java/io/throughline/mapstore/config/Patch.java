@@ -229,6 +229,11 @@ public enum Patch {
             LackedBy.BOTH,
             "Answers writes without waiting for a backup replica that has stalled.",
             "Writes wait 5 s for their backup replicas on a stalled member, if that member or the key's owner lacks this patch."),
+    MEMBER_LEASE(
+            Kind.FEATURE,
+            LackedBy.BOTH,
+            "Replaces a silent member within seconds, and keeps it from serving its memory when it resumes.",
+            "While any member lacks this patch, a silent member is replaced only after Hazelcast's heartbeat timeout of 11 s."),
     REFRESH_AHEAD(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,

@@ -10,6 +10,7 @@ import io.throughline.mapstore.ShardHealth;
 import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
+import io.throughline.mapstore.hazelcast.lease.MaxSilence;
 import io.throughline.mapstore.internal.RoutesSource;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.config.MemberJars;
@@ -114,6 +115,7 @@ public final class GridMember {
                         "the block security of " + settings.throughlineYaml()
                                 + " was added or removed during the start. Start the member again");
             }
+            MaxSilence.shortenUnlessSet(config);
             HazelcastInstance hazelcast = grid.join(config);
             var socket = hazelcast.getCluster().getLocalMember().getAddress();
             String address = socket.getHost() + ":" + socket.getPort();

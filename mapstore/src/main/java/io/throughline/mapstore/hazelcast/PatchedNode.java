@@ -28,6 +28,7 @@ import io.throughline.mapstore.hazelcast.correction.cluster.HeldBackups;
 import io.throughline.mapstore.hazelcast.hook.BackupHooks;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.BackupAcks;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
@@ -51,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * member then loses an output thread, and they stop hearing each other. With {@code advanced-network} Hazelcast uses handlers that wait
  * properly, and this class uses them for every connection to another member.
  *
- * <p>The others are {@link HeldBackups}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
+ * <p>The others are {@link MemberLease}, {@link HeldBackups}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
  */
 public final class PatchedNode extends DefaultNodeContext {
 
@@ -95,6 +96,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
         private final WriteCoalescer coalescer;
         private final HeldBackups backups;
+        private final MemberLease lease;
         private final BackupHooks backupHooks = new BackupHooks();
         private final PatchStates states;
         private final @Nullable Transport transport;
@@ -110,6 +112,7 @@ public final class PatchedNode extends DefaultNodeContext {
             this.joinAttempts = new JoinAttempts(node);
             this.coalescer = new WriteCoalescer(node);
             this.backups = new HeldBackups(node);
+            this.lease = new MemberLease(node);
             states.install(HeldBackups::link, Patch.MIGRATION_BACKUPS);
             this.announcesMigrations = states.install(PromptMigrations::link, Patch.PROMPT_MIGRATIONS);
         }
@@ -150,6 +153,7 @@ public final class PatchedNode extends DefaultNodeContext {
             services.put(WriteCoalescer.SERVICE_NAME, coalescer);
             services.put(PatchStates.SERVICE_NAME, states);
             services.put(HeldBackups.SERVICE_NAME, backups);
+            services.put(MemberLease.SERVICE_NAME, lease);
             services.put(BackupHooks.SERVICE_NAME, backupHooks);
             if (transport != null) {
                 services.put(Transport.SERVICE_NAME, transport);
@@ -203,7 +207,9 @@ public final class PatchedNode extends DefaultNodeContext {
             Consumer<Packet> packets = !states.isSwitchedOff(Patch.INLINE_BACKUP_ACKS) && coalescing
                     ? new BackupAcks(node.getNodeEngine())
                     : node.getNodeEngine().getPacketDispatcher();
-            return new InboundHandler[] {new PacketDecoder(connection, backups.before(backupHooks.before(packets)))};
+            return new InboundHandler[] {
+                new PacketDecoder(connection, lease.before(backups.before(backupHooks.before(packets))))
+            };
         }
     }
 

@@ -28,6 +28,7 @@ import io.throughline.mapstore.hazelcast.correction.record.PrematureDelete;
 import io.throughline.mapstore.hazelcast.correction.record.WaitingPartition;
 import io.throughline.mapstore.hazelcast.correction.transaction.Commits;
 import io.throughline.mapstore.hazelcast.hook.Hooks;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.node.Evictions;
 import io.throughline.mapstore.hazelcast.shared.MapGets;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -268,6 +270,7 @@ public final class Patches implements AutoCloseable {
         }
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
         install(Patch.OBJECT_LISTS, hooks -> hooks.lists().filterWith(new UnlistedObjects()));
+        startLease();
         judgeSettings(settings);
         requireCorrections();
         if (joinedAlready) {
@@ -297,6 +300,22 @@ public final class Patches implements AutoCloseable {
                         AtMostOnce.operationsOf(maps),
                         lost -> evictions.evict(lost.getName(), lost.getKey(), lost.getPartitionId())),
                 Patch.MEMBER_RETRIES);
+    }
+
+    /** An expelled member's successors drop their copies of its entries, which needs the two other patches. */
+    private void startLease() {
+        if (config.majority() == 1) {
+            states.mark(State.NOT_NEEDED, "a grid of one member replaces nobody", Patch.MEMBER_LEASE);
+        } else if (hasRecordStores && states.status(Patch.EXCUSED_BACKUPS).state() == State.ACTIVE) {
+            states.install(() -> MemberLease.of(engine).start(config.majority(), () -> closed), Patch.MEMBER_LEASE);
+        } else {
+            states.missingWithout(Patch.MEMBER_LEASE, Patch.EXCUSED_BACKUPS, Patch.TIME_TO_LIVE);
+        }
+    }
+
+    /** Returns the check of this member's lease, which is always true for a member that has none. */
+    public BooleanSupplier leaseCheck() {
+        return MemberLease.of(engine)::isHeld;
     }
 
     private void requireCorrections() {

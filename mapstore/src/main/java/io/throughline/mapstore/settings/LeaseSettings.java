@@ -11,8 +11,8 @@ import com.hazelcast.splitbrainprotection.SplitBrainProtectionFunction;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.hazelcast.correction.cluster.RecentlyHeard;
+import io.throughline.mapstore.hazelcast.lease.MaxSilence;
 import io.throughline.mapstore.writer.Membership;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -20,15 +20,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What bounds how long an earlier owner's memory can be read. A lost one's: a member that hears no majority refuses within the
- * tolerance and a heartbeat interval, what it holds expires one TTL later, and only after both is it dropped and replaced. One that
- * hands a partition over answers no reads of it meanwhile.
+ * The settings that keep an earlier owner's memory from being read. A member that hands a partition over answers no reads of it meanwhile.
+ * A lost member's entries expire before Hazelcast's heartbeat timeout replaces it. The lease between members does not need that, but a
+ * member without the lease can join at any time.
  */
 final class LeaseSettings {
 
     private static final int TOLERANCE_MILLIS = 4_000;
     static final int HEARTBEAT_SECONDS = 1;
-    private static final int SILENT_SECONDS = 11;
 
     /**
      * So many intervals lie between a cut and the refusal or the removal: the tolerance is looked at once in each, and the
@@ -54,7 +53,8 @@ final class LeaseSettings {
     static void completeProperties(Config hazelcast) {
         HazelcastSettings.setUnlessSet(
                 hazelcast, ClusterProperty.HEARTBEAT_INTERVAL_SECONDS.getName(), HEARTBEAT_SECONDS);
-        HazelcastSettings.setUnlessSet(hazelcast, ClusterProperty.MAX_NO_HEARTBEAT_SECONDS.getName(), SILENT_SECONDS);
+        HazelcastSettings.setUnlessSet(
+                hazelcast, ClusterProperty.MAX_NO_HEARTBEAT_SECONDS.getName(), MaxSilence.USUAL_TIMEOUT_SECONDS);
         HazelcastSettings.setUnlessSet(
                 hazelcast,
                 ClusterProperty.PARTIAL_MEMBER_DISCONNECTION_RESOLUTION_HEARTBEAT_COUNT.getName(),
@@ -75,21 +75,20 @@ final class LeaseSettings {
         if (protect
                 && (!hazelcast.getSplitBrainProtectionConfigs().containsKey(Membership.MAJORITY)
                         || majorityOf(hazelcast) instanceof RecentlyHeard)) {
-            hazelcast.addSplitBrainProtectionConfig(majority(grid, new HazelcastProperties(hazelcast)));
+            hazelcast.addSplitBrainProtectionConfig(majority(grid, hazelcast));
         }
     }
 
-    private static SplitBrainProtectionConfig majority(GridConfig grid, HazelcastProperties properties) {
-        long replacedMillis = properties.getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS)
-                - LATE_HEARTBEATS * properties.getMillis(ClusterProperty.HEARTBEAT_INTERVAL_SECONDS);
+    private static SplitBrainProtectionConfig majority(GridConfig grid, Config hazelcast) {
         return new SplitBrainProtectionConfig(Membership.MAJORITY, true, grid.majority())
                 .setFunctionImplementation(new RecentlyHeard(
-                        grid.majority(), TOLERANCE_MILLIS, Duration.ofMillis(replacedMillis), System::nanoTime))
+                        grid.majority(), TOLERANCE_MILLIS, MaxSilence.beforeTimeout(hazelcast), System::nanoTime))
                 .setProtectOn(SplitBrainProtectionOn.READ_WRITE);
     }
 
     static List<String> judge(Config hazelcast, GridConfig grid) {
         List<String> unsafe = new ArrayList<>();
+        MaxSilence.fault(hazelcast).ifPresent(unsafe::add);
         HazelcastProperties properties = new HazelcastProperties(hazelcast);
         int silentSeconds = properties.getInteger(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS);
         long backupMillis = properties.getMillis(ClusterProperty.OPERATION_BACKUP_TIMEOUT_MILLIS);

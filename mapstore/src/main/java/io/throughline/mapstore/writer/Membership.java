@@ -7,6 +7,7 @@ import com.hazelcast.core.HazelcastInstance;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,10 +30,12 @@ public final class Membership {
     private final HazelcastInstance hazelcast;
     private final MergeState mergeState = new MergeState();
     private final int majority;
+    private final BooleanSupplier holdsLease;
     private volatile MemberList last = new MemberList(Set.of(), Set.of(), Set.of());
 
     /** @param majority how many members, itself included, must hear each other */
-    public Membership(HazelcastInstance hazelcast, int majority) {
+    public Membership(HazelcastInstance hazelcast, int majority, BooleanSupplier holdsLease) {
+        this.holdsLease = holdsLease;
         this.hazelcast = hazelcast;
         this.majority = majority;
     }
@@ -71,6 +74,11 @@ public final class Membership {
      */
     public boolean hearsMajority() {
         return hazelcast.getLifecycleService().isRunning() && (majority == 1 || minimumIsThere());
+    }
+
+    /** An expelled member that resumes hears a majority for some seconds more, and must not fence its successors. */
+    boolean mayFence() {
+        return hearsMajority() && holdsLease.getAsBoolean();
     }
 
     private boolean minimumIsThere() {

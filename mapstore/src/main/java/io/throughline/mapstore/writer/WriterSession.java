@@ -170,7 +170,7 @@ final class WriterSession {
         if (departed.isEmpty()) {
             return;
         }
-        if (!membership.hearsMajority()) {
+        if (!membership.mayFence()) {
             throw NotAllowedException.noMajority(shard);
         }
         // In this order: the majority that another UUID hears may be of those who left for this one.

@@ -61,7 +61,7 @@ class BatchWriterTest {
     private final Member member = stub(Member.class, (self, method, arguments) -> new UUID(0, 1));
     private final Cluster cluster = stub(Cluster.class, (self, method, arguments) -> member);
     private final Membership membership =
-            new Membership(stub(HazelcastInstance.class, (self, method, arguments) -> cluster), 1);
+            new Membership(stub(HazelcastInstance.class, (self, method, arguments) -> cluster), 1, () -> true);
     private final SideLanes<PendingWrite> side = new SideLanes<>(
             "test",
             new TimeLimits(LONG),

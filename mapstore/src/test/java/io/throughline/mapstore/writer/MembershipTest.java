@@ -13,7 +13,7 @@ class MembershipTest {
     @Test
     void a_member_that_has_shut_down_hears_no_majority_and_so_fences_no_one() {
         HazelcastInstance member = Hazelcast.newHazelcastInstance(alone());
-        Membership membership = new Membership(member, 1);
+        Membership membership = new Membership(member, 1, () -> true);
         assertThat(membership.hearsMajority()).isTrue();
 
         member.shutdown();

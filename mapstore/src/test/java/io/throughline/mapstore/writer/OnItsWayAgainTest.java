@@ -75,7 +75,11 @@ class OnItsWayAgainTest {
             (of, method, arguments) ->
                     method.getName().equals("getInternalPartitions") ? new InternalPartition[0] : partition())));
     private final ShardWriter writer = new ShardWriter(
-            FixedRoutes.ofOneShard(), new Membership(hazelcast(), 1), ownership, Duration.ZERO, shard -> {});
+            FixedRoutes.ofOneShard(),
+            new Membership(hazelcast(), 1, () -> true),
+            ownership,
+            Duration.ZERO,
+            shard -> {});
     private DataSource primary;
     private ShardPool pool;
     private ShardLanes lanes;

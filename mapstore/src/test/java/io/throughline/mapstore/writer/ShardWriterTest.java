@@ -233,7 +233,8 @@ class ShardWriterTest {
                         HazelcastInstance.class,
                         (proxy, method, arguments) ->
                                 method.getName().equals("getLifecycleService") ? running : cluster),
-                1);
+                1,
+                () -> true);
     }
 
     private UUID who() {

@@ -5,6 +5,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.feature.excuses.Claims.Claim;
 import io.throughline.mapstore.hazelcast.correction.record.ForgetOperation;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Drops the copies of a partition in which this member has been promoted, unless the shards confirm that nobody has excused it.
  *
- * <p>The partition's thread waits for that answer, so no kind of read can come between. One claim serves all partitions of a promotion.
+ * <p>After an expulsion, it always drops them. The expelled member may have stored a write without sending its backups, and may yet
+ * acknowledge that write when it resumes.
+ *
+ * <p>The partition's thread waits for the shards' answer, so no kind of read can come between. One claim serves all partitions of a promotion.
  * Thread-safe.
  */
 final class PromotedCopies {
@@ -49,7 +53,7 @@ final class PromotedCopies {
                         && !records.getStorage().isEmpty())
                 .map(records -> records.getName())
                 .toList();
-        if (!maps.isEmpty() && !isTrusted()) {
+        if (!maps.isEmpty() && (MemberLease.of(engine).hasExpelledLately() || !isTrusted())) {
             maps.forEach(map -> new ForgetOperation(map, null).runNow(engine, partition));
         }
     }

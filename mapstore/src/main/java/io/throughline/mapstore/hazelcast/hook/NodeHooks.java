@@ -8,7 +8,9 @@ import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import com.hazelcast.internal.util.executor.ManagedExecutorService;
+import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
+import com.hazelcast.splitbrainprotection.impl.SplitBrainProtectionServiceImpl;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentMap;
@@ -23,6 +25,12 @@ public final class NodeHooks {
 
     public static void replaceExtension(Node node, NodeExtension extension) throws ReflectiveOperationException {
         PrivateFields.set(Node.class, "nodeExtension", node, extension);
+    }
+
+    /** The service that it replaces goes on receiving the membership events. */
+    public static void replaceSplitBrainProtection(NodeEngineImpl engine, SplitBrainProtectionServiceImpl replacement)
+            throws ReflectiveOperationException {
+        PrivateFields.set(NodeEngineImpl.class, "splitBrainProtectionService", engine, replacement);
     }
 
     /** Replaces the addresses that the joiner skips when it searches for other clusters. */

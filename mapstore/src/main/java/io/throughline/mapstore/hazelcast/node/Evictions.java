@@ -4,9 +4,9 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.map.impl.MapServiceContext;
 import com.hazelcast.spi.impl.NodeEngineImpl;
-import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.access.Serialization;
+import io.throughline.mapstore.hazelcast.shared.OwnEviction;
 import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +31,7 @@ public final class Evictions {
         Data data = maps.toData(Serialization.forHazelcast(key));
         try {
             Future<?> unused = engine.getOperationService()
-                    .invokeOnPartitionAsync(MapService.SERVICE_NAME, CopyEviction.operation(map, data), partition);
+                    .invokeOnPartitionAsync(MapService.SERVICE_NAME, new OwnEviction(map, data), partition);
         } catch (RuntimeException notEvicted) {
             if (engine.isRunning()) {
                 log.warn(

@@ -11,6 +11,7 @@ import com.hazelcast.map.impl.record.Record;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,12 +33,14 @@ public final class MemoryHits {
 
     private final NodeEngineImpl engine;
     private final MapServiceContext maps;
+    private final MemberLease lease;
     private final boolean passesQueue;
 
     /** @param passesQueue whether a read may overtake the queued operations that do not write its key */
     public MemoryHits(NodeEngineImpl engine, boolean passesQueue) {
         this.engine = engine;
         this.maps = engine.<MapService>getService(MapService.SERVICE_NAME).getMapServiceContext();
+        this.lease = MemberLease.of(engine);
         this.passesQueue = passesQueue;
     }
 
@@ -64,6 +67,7 @@ public final class MemoryHits {
         InternalPartition replicas = engine.getPartitionService().getPartition(partition, false);
         return node.getState() == NodeState.ACTIVE
                 && node.getNodeExtension().isStartCompleted()
+                && lease.isHeld()
                 && replicas.isLocal()
                 && !replicas.isMigrating();
     }

@@ -4,6 +4,8 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.splitbrainprotection.impl.RecentlyActiveSplitBrainProtectionFunction;
+import io.throughline.mapstore.hazelcast.access.MemberInternals;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
 import io.throughline.mapstore.hazelcast.node.ClockDifference;
 import java.time.Duration;
 import java.util.Collection;
@@ -14,7 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects Hazelcast's "recently active" split-brain protection (5.7.0), which misjudges in two cases which members are alive.
+ * Decides whether a member hears a majority. If all members take part in the {@link MemberLease}, its beats decide. Otherwise this class
+ * corrects Hazelcast's "recently active" split-brain protection (5.7.0), which misjudges in two cases which members are alive.
  *
  * <p><b>Clocks differ.</b> A heartbeat carries the cluster's time, and Hazelcast compares that with the receiver's own clock. A member that
  * is some seconds ahead would hear nobody and refuse everything. A member that is behind would still count members that are gone.
@@ -29,6 +32,7 @@ public final class RecentlyHeard extends RecentlyActiveSplitBrainProtectionFunct
 
     private static final long DEAF_NANOS = 2_000_000_000L;
 
+    private final int majority;
     private final long replacedNanos;
     private final LongSupplier nanoTime;
     private final Set<Member> heard = new HashSet<>();
@@ -39,6 +43,7 @@ public final class RecentlyHeard extends RecentlyActiveSplitBrainProtectionFunct
     /** @param replaced nobody has taken the place of one that was paused for less */
     public RecentlyHeard(int minimumClusterSize, int toleranceMillis, Duration replaced, LongSupplier nanoTime) {
         super(minimumClusterSize, toleranceMillis);
+        this.majority = minimumClusterSize;
         this.replacedNanos = replaced.toNanos();
         this.nanoTime = nanoTime;
         this.lookedAt = nanoTime.getAsLong();
@@ -61,7 +66,14 @@ public final class RecentlyHeard extends RecentlyActiveSplitBrainProtectionFunct
 
     @Override
     public boolean apply(Collection<Member> members) {
-        return !isDeaf() && super.apply(members);
+        boolean deaf = isDeaf();
+        if (hazelcast != null
+                && MemberLease.beats(hazelcast.getCluster().getLocalMember())
+                && members.stream().allMatch(MemberLease::beats)) {
+            MemberLease lease = MemberLease.of(MemberInternals.of(hazelcast).engine());
+            return lease.countHeard(members, Duration.ofMillis(getHeartbeatToleranceMillis())) >= majority;
+        }
+        return !deaf && super.apply(members);
     }
 
     @Override

@@ -25,6 +25,8 @@ import com.hazelcast.wan.impl.CallerProvenance;
 import io.throughline.mapstore.hazelcast.access.CopyEviction;
 import io.throughline.mapstore.hazelcast.hook.ContextHook.MapPartition;
 import io.throughline.mapstore.hazelcast.hook.MapHooks;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
+import io.throughline.mapstore.hazelcast.shared.OwnEviction;
 import io.throughline.mapstore.hazelcast.shared.QueuedWrites;
 import io.throughline.mapstore.hazelcast.shared.RoutedStep.Route;
 import io.throughline.mapstore.hazelcast.shared.RowComparator;
@@ -548,8 +550,8 @@ public class GridRecordStore extends DefaultRecordStore {
 
     /** On backups, too. */
     private void forget(Data key) {
-        Future<?> unused = operations()
-                .invokeOnPartitionAsync(MapService.SERVICE_NAME, CopyEviction.operation(name, key), partitionId);
+        Future<?> unused =
+                operations().invokeOnPartitionAsync(MapService.SERVICE_NAME, new OwnEviction(name, key), partitionId);
     }
 
     private OperationService operations() {
@@ -584,10 +586,11 @@ public class GridRecordStore extends DefaultRecordStore {
         lockStore.getLockedKeys().forEach(key -> evictIfExpired(key, now, backup));
     }
 
-    /** Hazelcast does not check the expiry for {@code read-backup-data}. After null, it asks the owner. */
+    /** Hazelcast checks neither the expiry nor the split-brain protection for {@code read-backup-data}. After null, it asks the owner. */
     @Override
     public @Nullable Data readBackupData(Data key) {
-        return isExpired(key, getNow(), false) ? null : super.readBackupData(key);
+        boolean leased = MemberLease.of(mapServiceContext.getNodeEngine()).isHeld();
+        return !leased || isExpired(key, getNow(), false) ? null : super.readBackupData(key);
     }
 
     /** An operation asks this when it arrives, and otherwise waits for the key's lock. */

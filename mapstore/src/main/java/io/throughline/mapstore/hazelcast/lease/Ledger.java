@@ -1,0 +1,260 @@
+package io.throughline.mapstore.hazelcast.lease;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * One member's part in the lease, without threads, clocks or sockets (docs/internals/write-path.md).
+ *
+ * <p>A member <i>holds the lease</i> while a majority, itself included, has echoed a stamp that is younger than the lease's length. It
+ * <i>suspects</i> another after a number of its own ticks without a {@link Beat}, so its own pauses do not count. It <i>condemns</i> a member
+ * that enough others suspect too, or that another has released, and then stops echoing that member. When its last echo has run out, it
+ * has <i>released</i> that member.
+ *
+ * <p><b>Invariant.</b> A member is expelled only if so many have released it that the rest cannot give it the lease. So every call that it
+ * accepts has arrived before its successors' first write. A member never condemns so many that its list would lose the majority.
+ *
+ * <p>An expulsion can get stuck, for example when one of its judges dies. The rest may then need each other's echoes, so a released member
+ * that stays in the list is <i>pardoned</i>. If it has been expelled unnoticed, it is fenced by then, as after Hazelcast's own timeout.
+ *
+ * <p>Not thread-safe.
+ */
+final class Ledger {
+
+    /** For so many ticks, a beat shows what its sender thinks now. */
+    static final int FRESH_TICKS = 10;
+
+    /** A release is announced for so many ticks. If it lasted until the pardon, members would go on condemning at each other's word. */
+    private static final int RELEASE_TICKS = 100;
+
+    /** A release counts only in a beat whose echo is so young, which proves that its sender is far from the pardon. */
+    private static final long RELEASE_ECHO_MILLIS = 5_000;
+
+    private static final int PARDON_TICKS = 300;
+
+    /**
+     * An entry of Hazelcast's member list.
+     *
+     * @param votes is false for a lite member, which Hazelcast's split-brain protection does not count either
+     * @param patience the ticks for which the member may be silent, or zero if it takes no part in the lease
+     */
+    record Listed(UUID id, boolean votes, int patience) {
+
+        boolean beats() {
+            return patience > 0;
+        }
+    }
+
+    /** What a tick asks for. The beats must be sent first, so that each member has heard of an expulsion before it is promoted. */
+    record Orders(List<Beat> beats, List<UUID> expel) {}
+
+    private static final class Peer {
+        Listed listed;
+        Beat last;
+        long silentTicks;
+        /** The silent ticks during which this member has heard a majority. At the others, its own network was probably at fault. */
+        long missedTicks;
+        /** The stamp of the last beat that told the peer that this member is expellable. */
+        long toldExpellable;
+
+        /** The voters that have left this member's list, but may still be in the peer's and echo it. */
+        int departedVoters;
+
+        boolean condemned;
+        int releasedTicks;
+
+        Peer(Listed listed, UUID self) {
+            this.listed = listed;
+            this.last = new Beat(listed.id(), self, 0, 0, false, Set.of(), Set.of());
+        }
+
+        boolean isFresh() {
+            return silentTicks <= FRESH_TICKS;
+        }
+
+        boolean releases(UUID member, long now) {
+            return !condemned && last.released().contains(member) && now < last.echo() + RELEASE_ECHO_MILLIS;
+        }
+
+        void pardon() {
+            condemned = false;
+            releasedTicks = 0;
+            missedTicks = 0;
+        }
+
+        boolean knowsOfExemption() {
+            return toldExpellable == 0 || last.echo() > toldExpellable;
+        }
+    }
+
+    private final UUID self;
+    private final int majority;
+    private final long length;
+    private Map<UUID, Peer> peers = new LinkedHashMap<>();
+    private int ownVote;
+    private boolean allBeat = true;
+    private boolean echoes;
+    private long lastDeparture;
+    private long ticksSinceRelease = Integer.MAX_VALUE;
+
+    /**
+     * @param majority at least two
+     * @param length of this member's lease, in milliseconds, like its stamps. It must be shorter than the ticks of its patience.
+     */
+    Ledger(UUID self, int majority, long length) {
+        this.self = self;
+        this.majority = majority;
+        this.length = length;
+    }
+
+    UUID self() {
+        return self;
+    }
+
+    void receive(Beat beat) {
+        Peer peer = peers.get(beat.from());
+        // Two members can have two connections for a moment, so a beat can overtake another.
+        if (peer != null && !peer.condemned && beat.to().equals(self) && beat.stamp() > peer.last.stamp()) {
+            peer.last = beat;
+            peer.silentTicks = 0;
+            peer.missedTicks = 0;
+            if (!beat.released().isEmpty()) {
+                ticksSinceRelease = 0;
+            }
+        }
+    }
+
+    /**
+     * Returns the time at which the lease ends. Beside members that do not beat, a majority of echoes may be out of reach. This member is
+     * then exempt, but only once the others know that they must not expel it.
+     */
+    long heldUntil() {
+        if (!allBeat && peers.values().stream().allMatch(Peer::knowsOfExemption)) {
+            return Long.MAX_VALUE;
+        }
+        long[] stamps = new long[peers.size()];
+        int count = 0;
+        for (Peer peer : peers.values()) {
+            if (peer.listed.votes() && peer.last.echo() > 0) {
+                stamps[count++] = peer.last.echo();
+            }
+        }
+        Arrays.sort(stamps, 0, count);
+        int spare = ownVote + count - majority;
+        return spare < 0 ? 0 : stamps[spare] + length;
+    }
+
+    /** Returns zero for this member itself, and for one that has only just joined. */
+    long silentTicks(UUID member) {
+        Peer peer = peers.get(member);
+        return peer == null ? 0 : peer.silentTicks;
+    }
+
+    /** Tells how long ago this member has last released another, or has heard of a release. */
+    long ticksSinceRelease() {
+        return ticksSinceRelease;
+    }
+
+    /**
+     * @param now is above zero, and later than at the previous tick
+     * @param members includes this member, and begins with the oldest
+     */
+    Orders tick(long now, List<Listed> members) {
+        follow(now, members);
+        boolean hearsMajority = votes(Peer::isFresh) >= majority;
+        for (Peer peer : peers.values()) {
+            peer.silentTicks++;
+            peer.missedTicks += hearsMajority ? 1 : 0;
+        }
+        Set<UUID> suspects = new HashSet<>();
+        Set<UUID> released = new HashSet<>();
+        List<UUID> expel = judge(now, suspects, released);
+        ticksSinceRelease = released.isEmpty() ? ticksSinceRelease + 1 : 0;
+
+        List<Beat> beats = new ArrayList<>();
+        peers.forEach((id, peer) -> {
+            if (peer.listed.beats() && !peer.condemned) {
+                beats.add(new Beat(self, id, now, echoes ? peer.last.stamp() : 0, allBeat, suspects, released));
+                peer.toldExpellable = allBeat ? now : peer.toldExpellable;
+            }
+        });
+        return new Orders(beats, expel);
+    }
+
+    private void follow(long now, List<Listed> members) {
+        Map<UUID, Peer> listed = new LinkedHashMap<>();
+        allBeat = true;
+        for (Listed member : members) {
+            allBeat &= member.beats();
+            if (member.id().equals(self)) {
+                ownVote = member.votes() ? 1 : 0;
+            } else {
+                Peer peer = peers.computeIfAbsent(member.id(), id -> new Peer(member, self));
+                peer.listed = member;
+                listed.put(member.id(), peer);
+            }
+        }
+        int departed = votes(peer -> !listed.containsKey(peer.listed.id())) - ownVote;
+        lastDeparture = departed > 0 ? now : lastDeparture;
+        peers = listed;
+        for (Peer peer : peers.values()) {
+            // A peer that is still in touch a whole lease later is taken to have the new list.
+            peer.departedVoters = peer.last.echo() > lastDeparture + length ? 0 : peer.departedVoters + departed;
+        }
+        // The oldest member may have counted the releases just before it let this one in. Its first beat tells of them.
+        Peer oldest = peers.get(members.get(0).id());
+        echoes |= oldest == null || !oldest.listed.beats() || oldest.last.stamp() > 0;
+    }
+
+    /** Fills the two sets, and returns the members to expel. */
+    private List<UUID> judge(long now, Set<UUID> suspects, Set<UUID> released) {
+        Set<UUID> releasedByOthers = new HashSet<>();
+        for (Peer peer : peers.values()) {
+            if (!peer.condemned && peer.isFresh()) {
+                releasedByOthers.addAll(peer.last.released());
+            }
+        }
+        int voters = votes(any -> true);
+        List<UUID> expel = new ArrayList<>();
+        peers.forEach((id, peer) -> {
+            // A cluster can be larger than the configured size, of which the majority is taken.
+            int enough = Math.max(majority, voters + peer.departedVoters - majority + 1);
+            boolean guilty = releasedByOthers.contains(id);
+            if (allBeat && peer.last.expellable() && peer.missedTicks > peer.listed.patience()) {
+                suspects.add(id);
+                guilty |=
+                        votes(other -> other.isFresh() && other.last.suspects().contains(id)) >= enough;
+            }
+            peer.condemned |= guilty
+                    && votes(other -> !other.condemned && !other.listed.id().equals(id)) >= majority;
+            if (peer.condemned && peer.silentTicks > peer.listed.patience()) {
+                peer.releasedTicks++;
+                if (peer.releasedTicks <= RELEASE_TICKS) {
+                    released.add(id);
+                    if (peer.last.expellable() && votes(other -> other.releases(id, now)) >= enough) {
+                        expel.add(id);
+                    }
+                } else if (peer.releasedTicks > PARDON_TICKS) {
+                    peer.pardon();
+                }
+            }
+        });
+        return expel;
+    }
+
+    /** Counts this member too. */
+    private int votes(Predicate<Peer> agrees) {
+        int votes = ownVote;
+        for (Peer peer : peers.values()) {
+            votes += peer.listed.votes() && agrees.test(peer) ? 1 : 0;
+        }
+        return votes;
+    }
+}

@@ -1,0 +1,226 @@
+package io.throughline.mapstore.hazelcast.lease;
+
+import static io.throughline.mapstore.hazelcast.lease.SimulatedCluster.TICK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.throughline.mapstore.hazelcast.lease.Ledger.Listed;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All times are simulated. {@link SimulatedCluster} checks safety at every tick. For a longer search, set {@code -Dledger.seeds}. */
+class LedgerTest {
+
+    private static final int PATIENCE = 20;
+    private static final int SOON = (PATIENCE + 7) * TICK;
+    private static final int LONG = 10_000;
+    private static final int AFTER_PARDON = 40_000;
+
+    private static SimulatedCluster cluster(int size, int majority) {
+        SimulatedCluster cluster = new SimulatedCluster(size, majority);
+        for (int member = 0; member < size; member++) {
+            cluster.join(true, PATIENCE);
+        }
+        cluster.run(1_000);
+        assertThat(cluster.listedWithoutLease()).isEmpty();
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void one_frozen_member_of_three_is_expelled_soon(int frozen) {
+        SimulatedCluster cluster = cluster(3, 2);
+        cluster.pause(frozen, LONG);
+
+        assertExpelsSoon(cluster, frozen);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4})
+    void two_frozen_members_of_five_are_expelled_soon(int frozen) {
+        SimulatedCluster cluster = cluster(5, 3);
+        cluster.pause(frozen, LONG);
+        cluster.pause(1, LONG);
+
+        assertExpelsSoon(cluster, frozen, 1);
+    }
+
+    @Test
+    void each_member_gets_the_patience_that_it_asks_for() {
+        SimulatedCluster cluster = cluster(2, 2);
+        int patient = cluster.join(true, 110);
+        cluster.run(1_000);
+        cluster.pause(patient, 2 * LONG);
+        cluster.run(LONG);
+        assertThat(cluster.expelled()).isEmpty();
+
+        assertExpelsSoon(cluster, patient);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void a_pause_of_most_or_all_members_expels_nobody(int paused) {
+        SimulatedCluster cluster = cluster(3, 2);
+        for (int member = 0; member < paused; member++) {
+            cluster.pause(member, LONG + member * 500);
+        }
+
+        assertAllRecover(cluster);
+    }
+
+    @Test
+    void a_cut_of_all_links_expels_nobody() {
+        SimulatedCluster cluster = cluster(5, 3);
+        cluster.listed().forEach(from -> cluster.listed().forEach(to -> cluster.cut(from, to, LONG)));
+        cluster.run(SOON);
+        assertThat(cluster.listedWithoutLease()).hasSize(5);
+
+        assertAllRecover(cluster);
+    }
+
+    @Test
+    void nobody_is_expelled_until_the_member_without_the_lease_has_left() {
+        SimulatedCluster cluster = cluster(3, 2);
+        int earlier = cluster.join(true, 0);
+        cluster.run(1_000);
+        cluster.pause(1, LONG);
+        assertAllRecover(cluster);
+
+        cluster.kill(earlier);
+        cluster.run(SOON);
+        cluster.pause(1, LONG);
+        assertExpelsSoon(cluster, 1);
+    }
+
+    @Test
+    void the_only_member_that_beats_is_exempt() {
+        SimulatedCluster cluster = new SimulatedCluster(0, 2);
+        cluster.join(true, 0);
+        cluster.join(true, 0);
+        cluster.join(true, PATIENCE);
+
+        assertAllRecover(cluster);
+    }
+
+    @Test
+    void two_members_serve_again_if_the_third_dies_in_the_middle_of_an_expulsion() {
+        for (int death = PATIENCE * TICK; death < SOON; death += TICK / 2) {
+            SimulatedCluster cluster = cluster(3, 2);
+            cluster.pause(2, LONG);
+            cluster.run(death);
+            if (cluster.expelled().isEmpty()) {
+                cluster.kill(0);
+                assertAllRecover(cluster);
+            }
+        }
+    }
+
+    @Test
+    void a_member_is_not_expelled_while_a_removed_one_may_renew_its_lease() {
+        SimulatedCluster cluster = cluster(4, 2);
+        for (int near = 0; near < 2; near++) {
+            cluster.cut(near, 2, LONG);
+            cluster.cut(2, near, LONG);
+        }
+        cluster.remove(3);
+
+        assertAllRecover(cluster);
+    }
+
+    @Test
+    void a_release_expels_only_if_it_is_recent_and_the_member_is_not_exempt() {
+        assertThat(expelsAfterRelease(true, TICK)).isTrue();
+        assertThat(expelsAfterRelease(true, AFTER_PARDON)).isFalse();
+        assertThat(expelsAfterRelease(false, TICK)).isFalse();
+    }
+
+    private static boolean expelsAfterRelease(boolean expellable, int pause) {
+        UUID self = new UUID(0, 0);
+        UUID other = new UUID(0, 1);
+        UUID silent = new UUID(0, 2);
+        List<Listed> list = Stream.of(self, other, silent)
+                .map(id -> new Listed(id, true, PATIENCE))
+                .toList();
+        Ledger ledger = new Ledger(self, 2, 1_800);
+        ledger.tick(1, list);
+        ledger.receive(new Beat(silent, self, 1, 1, expellable, Set.of(), Set.of()));
+        for (int now = TICK; now <= SOON; now += TICK) {
+            ledger.tick(now, list);
+        }
+        ledger.receive(new Beat(other, self, 1, SOON, true, Set.of(silent), Set.of(silent)));
+        return ledger.tick((long) SOON + pause, list).expel().contains(silent);
+    }
+
+    @Test
+    void random_faults_break_no_rule_and_leave_no_listed_member_without_a_lease() {
+        int seeds = Integer.getInteger("ledger.seeds", 100);
+        int expulsions = 0;
+        for (int seed = 0; seed < seeds; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            int size = random.nextInt(3, 8);
+            int majority = (random.nextInt(3) == 0 ? random.nextInt(3, size + 1) : size) / 2 + 1;
+            SimulatedCluster cluster = new SimulatedCluster(seed, majority);
+            for (int member = 0; member < size; member++) {
+                cluster.join(
+                        member < 3 || member < majority || random.nextInt(5) > 0,
+                        random.nextInt(4) == 0 ? 35 : PATIENCE);
+            }
+            cluster.run(1_000);
+            for (int fault = 0; fault < 20; fault++) {
+                injectFault(cluster, majority, random);
+                cluster.run(random.nextInt(1_200));
+            }
+            cluster.run(AFTER_PARDON + LONG);
+
+            assertThat(cluster.listedWithoutLease())
+                    .as("members without a lease, with the seed %d", seed)
+                    .isEmpty();
+            expulsions += cluster.expelled().size();
+        }
+        assertThat(expulsions).isGreaterThan(seeds / 4);
+    }
+
+    private static void injectFault(SimulatedCluster cluster, int majority, SplittableRandom random) {
+        List<Integer> listed = cluster.listed();
+        int member = listed.get(random.nextInt(listed.size()));
+        int millis = random.nextInt(1_000, 5_000);
+        int kind = random.nextInt(12);
+        if (kind == 0 && listed.size() < 7) {
+            cluster.join(true, random.nextInt(3) == 0 ? 0 : PATIENCE);
+        } else if (kind == 1 && cluster.voters() > majority) {
+            cluster.kill(member);
+        } else if (kind < 4) {
+            cluster.pause(member, millis);
+        } else {
+            for (int other : listed) {
+                if (random.nextInt(3) > 0) {
+                    cluster.cut(member, other, millis);
+                }
+                if (random.nextInt(4) == 0) {
+                    cluster.cut(other, member, millis);
+                }
+            }
+        }
+    }
+
+    private static void assertExpelsSoon(SimulatedCluster cluster, Integer... frozen) {
+        cluster.run(SOON);
+        assertThat(cluster.expelled()).containsExactlyInAnyOrder(frozen);
+        assertThat(cluster.listedWithoutLease()).isEmpty();
+        cluster.run(AFTER_PARDON);
+        assertThat(cluster.expelled())
+                .as("after the frozen members have resumed")
+                .containsExactlyInAnyOrder(frozen);
+    }
+
+    private static void assertAllRecover(SimulatedCluster cluster) {
+        cluster.run(AFTER_PARDON);
+        assertThat(cluster.expelled()).isEmpty();
+        assertThat(cluster.listedWithoutLease()).isEmpty();
+    }
+}
