@@ -94,6 +94,10 @@ spec:
           # Set by kustomization.yaml.
           image: registry.invalid/throughline/member
           command:
+            # The member must not be process 1, which its watchdog could not kill (docs/operations/members.md).
+            - tini
+            - -s
+            - --
             - java
             # Of the memory below; ./grid size says how much heap the cache needs. The rest: threads, buffers, classes.
             - -XX:MaxRAMPercentage=60

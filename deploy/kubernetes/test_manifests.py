@@ -241,6 +241,10 @@ def test_a_member_has_the_time_to_leave_in_order() -> None:
     assert POD["terminationGracePeriodSeconds"] >= 2 * handing_over + 15
 
 
+def test_a_member_runs_under_an_init_process_so_that_its_watchdog_can_kill_it() -> None:
+    assert POD["containers"][0]["command"][:4] == ["tini", "-s", "--", "java"]
+
+
 def pod_selectors() -> Iterator[dict[str, str]]:
     yield MEMBERS["spec"]["selector"]["matchLabels"]
     yield MANIFESTS["PodDisruptionBudget/member"]["spec"]["selector"]["matchLabels"]

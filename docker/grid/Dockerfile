@@ -24,7 +24,7 @@ FROM jars-${JARS} AS jars
 
 FROM ${BASE_IMAGE} AS java
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends openjdk-21-jre-headless \
+    && apt-get install -y --no-install-recommends openjdk-21-jre-headless tini \
     && rm -rf /var/lib/apt/lists/* /var/cache/* /var/log/* \
     && groupadd --system --gid 904 throughline \
     && useradd --system --uid 904 --gid 904 --home-dir / --no-create-home --shell /usr/sbin/nologin throughline \
@@ -38,7 +38,8 @@ FROM java AS member
 # The command line comes too. One COPY stores the libraries that both use only once.
 COPY --from=jars /jars/bench/target /jars/grid-member/target /opt/throughline/
 COPY docker/grid/run-member docker/grid/run-certificates docker/grid/run-users /usr/local/bin/
-ENTRYPOINT ["run-member"]
+# The member must not be process 1, which its watchdog could not kill. With -s, tini also works under another init process.
+ENTRYPOINT ["tini", "-s", "--", "run-member"]
 
 FROM java AS load
 COPY --from=jars /jars/bench/target /opt/throughline

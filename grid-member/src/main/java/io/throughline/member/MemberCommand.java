@@ -164,6 +164,7 @@ public final class MemberCommand implements Callable<Integer> {
         try {
             GridMember member = GridMember.start(settings());
             hook.serving(member);
+            member.startWatchdog();
             refusal.ifPresent(RefusalFile::delete);
             ExitCode code = member.endedByItself().join();
             hook.decided();

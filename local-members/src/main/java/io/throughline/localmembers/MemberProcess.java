@@ -19,6 +19,7 @@ public final class MemberProcess implements AutoCloseable {
     private final Process process;
     private final ProcessIdentity identity;
     private final Path log;
+    private final long earlierLogBytes;
     private final Path stateFile;
     private final CompletableFuture<Integer> exitCode;
     private volatile boolean paused;
@@ -28,6 +29,7 @@ public final class MemberProcess implements AutoCloseable {
         this.process = process;
         this.identity = ProcessIdentity.of(process.toHandle());
         this.log = log;
+        this.earlierLogBytes = log.toFile().length();
         this.stateFile = stateFile;
         this.exitCode = process.onExit().thenApply(Process::exitValue);
     }
@@ -61,6 +63,11 @@ public final class MemberProcess implements AutoCloseable {
     /** Completes when the process has ended: one of grid-member's exit codes, or 128 + the signal that killed it. */
     public CompletableFuture<Integer> exitCode() {
         return exitCode.copy();
+    }
+
+    /** Returns the reason for the end of this process, if the member or its watchdog has logged one. */
+    public Optional<String> whyEnded() {
+        return new ReadyWait(this).complaintAfter(earlierLogBytes);
     }
 
     /**

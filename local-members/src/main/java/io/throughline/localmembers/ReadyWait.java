@@ -10,6 +10,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
@@ -93,16 +94,21 @@ final class ReadyWait {
 
     /** What the member wrote before it ended: its own error line if there is one, else its last lines. */
     private String complaint() {
-        String tail = tail();
-        int from = tail.lastIndexOf(COMPLAINT);
-        return from < 0
-                ? tail
-                : tail.substring(from + COMPLAINT.length()).lines().findFirst().orElse(tail);
+        return complaintAfter(0).orElseGet(() -> tail(0));
     }
 
-    private String tail() {
+    /** Returns the member's own error line, if the log has one near its end and after this many bytes. */
+    Optional<String> complaintAfter(long offset) {
+        String tail = tail(offset);
+        int from = tail.lastIndexOf(COMPLAINT);
+        return from < 0
+                ? Optional.empty()
+                : tail.substring(from + COMPLAINT.length()).lines().findFirst();
+    }
+
+    private String tail(long offset) {
         try (RandomAccessFile log = new RandomAccessFile(member.log().toFile(), "r")) {
-            log.seek(Math.max(0, log.length() - TAIL_BYTES));
+            log.seek(Math.max(Math.min(offset, log.length()), log.length() - TAIL_BYTES));
             byte[] end = new byte[(int) (log.length() - log.getFilePointer())];
             log.readFully(end);
             return new String(end, StandardCharsets.UTF_8).strip();

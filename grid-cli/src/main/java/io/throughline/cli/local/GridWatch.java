@@ -74,7 +74,8 @@ public final class GridWatch implements AutoCloseable {
                                 + (watch.pause().isZero()
                                         ? ""
                                         : " in " + watch.pause().toSeconds() + " s")
-                                + " (its log: " + member.log() + ")");
+                                + " (its log: " + member.log() + ")"
+                                + member.whyEnded().map(reason -> ": " + reason).orElse(""));
             case RESTART -> {
                 if (RunningMembers.mayStartAnother(grid.members().all())) {
                     grid.members().restart(member.name());

@@ -2,6 +2,7 @@ package io.throughline.member.running;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,6 +12,7 @@ import io.throughline.mapstore.Throughline;
 import io.throughline.mapstore.config.SecurityConfig;
 import io.throughline.mapstore.config.reader.GridConfigReader;
 import io.throughline.mapstore.hazelcast.lease.MaxSilence;
+import io.throughline.mapstore.hazelcast.lease.MemberSockets;
 import io.throughline.mapstore.internal.RoutesSource;
 import io.throughline.member.config.HazelcastYaml;
 import io.throughline.member.config.MemberJars;
@@ -24,6 +26,7 @@ import io.throughline.member.metrics.MoveMeters;
 import io.throughline.member.process.ExitCode;
 import io.throughline.member.process.MemberStartException;
 import io.throughline.member.process.MemberVersion;
+import io.throughline.member.watchdog.Watchdog;
 import io.throughline.tls.pem.TlsFileException;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +41,7 @@ public final class GridMember {
 
     private static final Logger log = LoggerFactory.getLogger(GridMember.class);
 
+    private final HazelcastInstance hazelcast;
     private final Throughline grid;
     private final MemberHealth health;
     private final Departure departure;
@@ -49,6 +53,7 @@ public final class GridMember {
             MemberHealth health,
             CompletableFuture<ExitCode> endedByItself) {
         this.endedByItself = endedByItself;
+        this.hazelcast = hazelcast;
         this.grid = grid;
         this.health = health;
         this.departure = new Departure(hazelcast);
@@ -145,6 +150,19 @@ public final class GridMember {
     private static void tell(MemberSettings settings, String address, MemberHealth health) {
         StateFile state = new StateFile(settings.name(), ProcessHandle.current().pid(), address, health.url());
         settings.whereToTellState().ifPresent(state::write);
+    }
+
+    /** Call this only in a process that is nothing but this member, because the {@link Watchdog} kills the whole process. */
+    public void startWatchdog() {
+        try {
+            Config config = hazelcast.getConfig();
+            int majority = grid.config().majority();
+            if (majority > 1 && MaxSilence.isShortened(config)) {
+                Watchdog.start(MaxSilence.of(config), majority, MemberSockets.of(hazelcast)::byPeer);
+            }
+        } catch (HazelcastInstanceNotActiveException ignored) {
+            // The member has ended already, and its process is about to exit.
+        }
     }
 
     /** Completes if Hazelcast ends while no one asked for it. */

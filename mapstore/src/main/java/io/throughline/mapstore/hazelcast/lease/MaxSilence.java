@@ -58,6 +58,11 @@ public final class MaxSilence {
         return Duration.ofSeconds(timeoutSeconds(hazelcast) - 2 * interval);
     }
 
+    /** Tells whether the member can be expelled before Hazelcast's own timeout would remove it. */
+    public static boolean isShortened(Config hazelcast) {
+        return of(hazelcast).toSeconds() < timeoutSeconds(hazelcast);
+    }
+
     public static Optional<String> fault(Config hazelcast) {
         String given = hazelcast.getProperty(PROPERTY);
         if (given == null) {

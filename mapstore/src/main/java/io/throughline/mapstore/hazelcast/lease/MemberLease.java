@@ -182,6 +182,11 @@ public final class MemberLease {
             orders = current.tick(clock.millis(), members);
             renew(current);
         }
+        // This comes before the beats, because the oldest member's new list can close the connections before this one
+        // expels anybody.
+        orders.beats().stream()
+                .flatMap(beat -> beat.released().stream())
+                .forEach(id -> new MemberSockets(node).resetWhenClosed(id));
         orders.beats().forEach(this::send);
         // Hazelcast holds its cluster's lock meanwhile, for which the ticks must not wait.
         orders.expel()
