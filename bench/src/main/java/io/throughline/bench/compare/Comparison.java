@@ -247,6 +247,7 @@ public final class Comparison {
                 RUN,
                 plan.keys(),
                 plan.valueBytes(),
-                plan.directConnections());
+                plan.directConnections(),
+                plan.freezes());
     }
 }

@@ -47,6 +47,7 @@ public final class ComparisonJson {
                     .put("load", measured.inFlight() == 0 ? "open loop" : Integer.toString(measured.inFlight()))
                     .put("warmUpSeconds", measured.warmUp().toMillis() / 1e3)
                     .put("warm", measured.cost().compiling().warm())
+                    .put("frozenMemberEnded", measured.frozenMemberEnded())
                     .put("perSecond", measured.perSecond());
             node.setAll(Json.MAPPER.<ObjectNode>valueToTree(measured.report()));
             node.set("cost", Json.MAPPER.valueToTree(measured.cost()));

@@ -12,7 +12,10 @@ final class Freeze {
     static final int STEP_SECONDS = 20;
     static final int FROM_SECOND = 5;
 
-    /** The others would replace the member after 11 s. A shorter freeze does not depend on that setting, whose stock value is 60 s. */
+    /**
+     * Throughline expels and ends the member before this time is over. Unpatched members would replace it after 11 s here, so their result
+     * does not depend on that setting, whose stock value is 60 s.
+     */
     static final int SECONDS = 8;
 
     /** All puts of the freeze fit under the load generator's bound of 2,048 in flight, so none waits for another to be sent. */

@@ -75,6 +75,7 @@ final class FreezeChart {
                 .sum();
         long all = failed
                 + rounds.stream().mapToLong(each -> each.report().operations()).sum();
+        boolean ended = rounds.stream().anyMatch(Measurement::frozenMemberEnded);
         return title
                 + text(
                         0,
@@ -82,7 +83,12 @@ final class FreezeChart {
                         "",
                         "While frozen: median " + time(waits[waits.length / 2]) + ", slowest "
                                 + time(waits[waits.length - 1]))
-                + text(0, 56, "", String.format(Locale.ROOT, "%,d of %,d puts failed", failed, all))
+                + text(
+                        0,
+                        56,
+                        "",
+                        String.format(Locale.ROOT, "%,d of %,d puts failed", failed, all)
+                                + (ended ? "; the member ended" : ""))
                 + dots(puts, false)
                 + dots(puts, true);
     }

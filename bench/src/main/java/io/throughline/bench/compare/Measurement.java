@@ -11,9 +11,17 @@ import java.time.Duration;
  *
  * @param cost of the step as a whole
  * @param warmUp how long the peer ran this workload before it was measured
+ * @param frozenMemberEnded whether the step froze a member whose process then ended
  */
 public record Measurement(
-        int round, Peer peer, Workload workload, int inFlight, StepReport report, Meter cost, Duration warmUp) {
+        int round,
+        Peer peer,
+        Workload workload,
+        int inFlight,
+        StepReport report,
+        Meter cost,
+        Duration warmUp,
+        boolean frozenMemberEnded) {
 
     public double perSecond() {
         return report.perSecond();

@@ -72,7 +72,7 @@ public final class Progress implements Telling {
                 measured.perSecond(),
                 TextTable.millis(measured.report().p50(), 2),
                 TextTable.millis(measured.report().p99(), 1),
-                measured.cost().compiling().text(),
+                measured.cost().compiling().text() + (measured.frozenMemberEnded() ? "  the frozen member ended" : ""),
                 measured.report().failed() == 0
                         ? ""
                         : "  failed " + measured.report().failed() + ": "

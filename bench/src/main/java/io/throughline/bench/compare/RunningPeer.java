@@ -27,8 +27,13 @@ record RunningPeer(Peer peer, LoaderProcess loader, Metered metered, List<Proces
                     Cores.identify(Stream.concat(members.pids().stream(), Stream.of(loader.pid()))
                             .toList());
             cores.giveTo(processes);
-            return new RunningPeer(
-                    setup.peer(), loader, Metered.of(loader.pid(), members.pids(), members.pages()), processes, cores);
+            // A frozen member may end and take its counters with it, so it is left out for every peer.
+            int lasting = members.pids().size() - (setup.freezes() ? 1 : 0);
+            Metered metered = Metered.of(
+                    loader.pid(),
+                    members.pids().subList(0, lasting),
+                    members.pages().stream().limit(lasting).toList());
+            return new RunningPeer(setup.peer(), loader, metered, processes, cores);
         } catch (RuntimeException e) {
             loader.close();
             throw e;

@@ -153,7 +153,14 @@ final class Turn {
         StepReport report = workload == Workload.FREEZE ? Freeze.run(running, order) : load(order);
         Meter cost = meters.end(metered).since(before);
         Measurement measurement = new Measurement(
-                round, peer, workload, inFlight, report, cost, warmUp(workload).spent());
+                round,
+                peer,
+                workload,
+                inFlight,
+                report,
+                cost,
+                warmUp(workload).spent(),
+                workload == Workload.FREEZE && !running.youngestMember().isAlive());
         measurements.add(measurement);
         telling.measured(measurement);
     }

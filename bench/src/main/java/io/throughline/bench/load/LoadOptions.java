@@ -106,7 +106,8 @@ public final class LoadOptions {
     @Option(
             names = "--freeze-member",
             description = "Freeze one member with SIGSTOP in the middle of the load. It stays frozen for 20 s or a"
-                    + " third of --duration, whichever is shorter. The report then shows the load before, during and"
+                    + " third of --duration, whichever is shorter, unless it is expelled and ended before that. The"
+                    + " clients have Hazelcast's default settings. The report shows the load before, during and"
                     + " after. This needs a grid that './grid up' has started.")
     private boolean freezeMember;
 

@@ -8,7 +8,6 @@ import io.throughline.bench.load.generator.ReadChecks;
 import io.throughline.bench.load.grid.GridConnection;
 import io.throughline.bench.load.grid.GridUnderLoad;
 import io.throughline.bench.load.grid.LoadedKeys;
-import io.throughline.bench.load.grid.MemberFreezer;
 import io.throughline.bench.load.ledger.KeyNames;
 import io.throughline.bench.load.ledger.StampedValues;
 import io.throughline.bench.load.proof.NotProvenException;
@@ -68,7 +67,7 @@ final class LoadRun {
         LoadedKeys loaded;
         Load load;
         short[] partitions;
-        try (GridConnection connection = GridConnection.open(grid)) {
+        try (GridConnection connection = GridConnection.open(grid, plan.freezeMember())) {
             loaded = new LoadedKeys(grid.pages());
             load = new Load(connection.target(map), names, values, plan.dataset());
             partitions = connection.partitions(names, KeyForm.of(map.keyFormat()));
@@ -86,9 +85,7 @@ final class LoadRun {
     }
 
     private @Nullable Freeze freeze() {
-        return plan.freezeMember()
-                ? new Freeze(MemberFreezer.ofYoungest(grid.members().now()), progress)
-                : null;
+        return plan.freezeMember() ? new Freeze(grid.members(), progress) : null;
     }
 
     private void warmUp(StepRunner runner) throws InterruptedException {

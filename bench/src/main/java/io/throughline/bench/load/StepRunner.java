@@ -6,7 +6,6 @@ import io.throughline.bench.load.generator.LoadStep;
 import io.throughline.bench.load.generator.Phase;
 import io.throughline.bench.load.generator.Stream;
 import io.throughline.bench.load.grid.LoadedKeys;
-import io.throughline.bench.load.report.FreezeResult;
 import io.throughline.bench.load.report.Progress;
 import io.throughline.bench.load.report.StepResult;
 import io.throughline.bench.load.search.StepJudge;
@@ -59,9 +58,7 @@ final class StepRunner {
         return StepResult.of(
                 step,
                 judge.verdict(failures(step), neverStarted(step)),
-                freeze != null && step.phases().current() == Phase.AFTER
-                        ? FreezeResult.of(freeze.member(), step)
-                        : null);
+                freeze != null && step.phases().current() == Phase.AFTER ? freeze.result(step) : null);
     }
 
     private void watch(LoadStep step, StepJudge judge, @Nullable Freeze freeze) throws InterruptedException {

@@ -35,7 +35,7 @@ final class ComparisonResultTest {
 
     private static Measurement measured(int round, Peer peer, long operations) {
         StepReport report = new StepReport(operations, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 0, 0, List.of());
-        return new Measurement(round, peer, Workload.PUT, 64, report, cost(0), Duration.ZERO);
+        return new Measurement(round, peer, Workload.PUT, 64, report, cost(0), Duration.ZERO, false);
     }
 
     private static Meter cost(double compiling) {
@@ -44,7 +44,7 @@ final class ComparisonResultTest {
 
     private static Measurement atRate(int round, Peer peer, double p99) {
         StepReport report = new StepReport(5000, 2, 1, p99, 3, 4, 0, 0, 0, "", 0, 0, 0, List.of());
-        return new Measurement(round, peer, Workload.OPEN, 0, report, cost(0), Duration.ZERO);
+        return new Measurement(round, peer, Workload.OPEN, 0, report, cost(0), Duration.ZERO, false);
     }
 
     @Test
@@ -59,11 +59,15 @@ final class ComparisonResultTest {
 
         String chart = FreezeChart.of(
                 List.of(Peer.THROUGHLINE, Peer.RESILIENT),
-                List.of(new Measurement(0, Peer.THROUGHLINE, Workload.FREEZE, 0, report, cost(0), Duration.ZERO)));
+                List.of(new Measurement(
+                        0, Peer.THROUGHLINE, Workload.FREEZE, 0, report, cost(0), Duration.ZERO, true)));
 
         assertThat(chart)
                 .containsSubsequence(
-                        "median 100 ms, slowest 1.0 s", "3 of 7 puts failed", "d='M130 131h0'", "was not measured");
+                        "median 100 ms, slowest 1.0 s",
+                        "3 of 7 puts failed; the member ended",
+                        "d='M130 131h0'",
+                        "was not measured");
     }
 
     @Test
@@ -182,7 +186,8 @@ final class ComparisonResultTest {
     @Test
     void an_empty_read_is_named() {
         StepReport report = new StepReport(10, 2, 1, 2, 3, 4, 0, 0, 0, "", 0, 3, 0, List.of());
-        Measurement empty = new Measurement(1, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0), Duration.ZERO);
+        Measurement empty =
+                new Measurement(1, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0), Duration.ZERO, false);
 
         assertThat(outcome(List.of(empty)).proven()).isFalse();
         assertThat(TextTable.lines(outcome(List.of(empty))))
@@ -234,8 +239,8 @@ final class ComparisonResultTest {
     void every_report_says_where_compiling_took_a_twentieth_or_more() {
         StepReport report = measured(0, Peer.JDBC, 1).report();
         ComparisonResult outcome = outcome(List.of(
-                new Measurement(0, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0.12), Duration.ZERO),
-                new Measurement(0, Peer.JDBC, Workload.PUT, 64, report, cost(0.08), Duration.ZERO)));
+                new Measurement(0, Peer.THROUGHLINE, Workload.PUT, 64, report, cost(0.12), Duration.ZERO, false),
+                new Measurement(0, Peer.JDBC, Workload.PUT, 64, report, cost(0.08), Duration.ZERO, false)));
 
         assertThat(TextTable.lines(outcome))
                 .filteredOn(line -> line.contains("NOT WARM"))

@@ -14,13 +14,20 @@ public final class GridClients {
 
     private GridClients() {}
 
-    /** For an application: connects to every member, and each operation goes straight to its owner. */
-    public static ClientConfig config(List<String> members) {
+    /** Keeps Hazelcast's defaults, except that the client gives up if it reaches none of these members. */
+    public static ClientConfig stockConfig(List<String> members) {
         ClientConfig config = new ClientConfig();
         config.setClusterName(CLUSTER);
-        config.getNetworkConfig().setAddresses(members).setConnectionTimeout(2_000);
+        config.getNetworkConfig().setAddresses(members);
         config.getConnectionStrategyConfig().getConnectionRetryConfig().setClusterConnectTimeoutMillis(CONNECT_MILLIS);
         config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
+        return config;
+    }
+
+    /** For an application: connects to every member, and each operation goes straight to its owner. */
+    public static ClientConfig config(List<String> members) {
+        ClientConfig config = stockConfig(members);
+        config.getNetworkConfig().setConnectionTimeout(2_000);
         config.getMetricsConfig().setEnabled(false);
         // As in config/hazelcast-client.yaml: a member that has just joined can't acknowledge to a client that it isn't
         // connected to yet.

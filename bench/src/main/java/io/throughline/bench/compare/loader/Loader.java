@@ -186,9 +186,12 @@ final class Loader implements AutoCloseable {
     }
 
     private HazelcastInstance client() {
-        ClientConfig config = GridClients.config(setup.members());
+        ClientConfig config = setup.freezes()
+                ? GridClients.stockConfig(setup.members())
+                : GridClients.config(setup.members())
+                        .setProperty(
+                                "hazelcast.client.heartbeat.timeout", Long.toString(Peer.LONGEST_PAUSE.toMillis()));
         config.setProperty("hazelcast.client.invocation.timeout.seconds", "30");
-        config.setProperty("hazelcast.client.heartbeat.timeout", Long.toString(Peer.LONGEST_PAUSE.toMillis()));
         config.getSerializationConfig().getCompactSerializationConfig().addSerializer(new TextObject.Serializer());
         if (setup.peer() == Peer.NEAR) {
             // Hazelcast starts to evict as soon as the size is reached.

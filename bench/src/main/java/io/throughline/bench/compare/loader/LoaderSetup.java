@@ -11,6 +11,7 @@ import io.throughline.bench.compare.peers.Peer;
  * @param run names the keys
  * @param keys that are on the shards already, in version 1
  * @param connections of the load generator to all shards together, at most
+ * @param freezes whether a member will be frozen. Hazelcast's client then keeps its default settings, as most users' clients do
  */
 public record LoaderSetup(
         Peer peer,
@@ -20,4 +21,5 @@ public record LoaderSetup(
         String run,
         int keys,
         int valueBytes,
-        int connections) {}
+        int connections,
+        boolean freezes) {}

@@ -1,5 +1,6 @@
 package io.throughline.bench.load.generator;
 
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 
 /** What became of one kind of operation in one phase. Thread-safe. */
@@ -9,6 +10,7 @@ public final class PhaseTally {
     private final LongAdder direct = new LongAdder();
     private final LongAdder failed = new LongAdder();
     private final LongAdder answers = new LongAdder();
+    private final LongAccumulator slowestFailureNanos = new LongAccumulator(Math::max, 0);
 
     void success(long nanos, boolean wentDirect) {
         latencies.record(nanos);
@@ -17,7 +19,8 @@ public final class PhaseTally {
         }
     }
 
-    void failure() {
+    void failure(long nanos) {
+        slowestFailureNanos.accumulate(nanos);
         failed.increment();
     }
 
@@ -35,6 +38,10 @@ public final class PhaseTally {
 
     public long failed() {
         return failed.sum();
+    }
+
+    public double slowestFailureMillis() {
+        return slowestFailureNanos.get() / 1e6;
     }
 
     /** Counts the successes that arrived in this phase, whenever they were due. A rate of those that were due would hide a stall. */

@@ -34,7 +34,7 @@ public final class Tally {
 
     void failure(long dueNanos, Failure failure) {
         failures.add(failure);
-        in(phases.ofOperationDueAt(dueNanos)).failure();
+        in(phases.ofOperationDueAt(dueNanos)).failure(System.nanoTime() - dueNanos);
     }
 
     public PhaseTally in(Phase phase) {

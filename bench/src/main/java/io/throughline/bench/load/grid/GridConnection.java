@@ -28,17 +28,21 @@ public final class GridConnection implements AutoCloseable {
         this.resilient = resilient;
     }
 
-    /** @throws CommandFailed if no member answers */
-    public static GridConnection open(GridUnderLoad grid) {
-        HazelcastInstance writer = client(grid, false);
+    /**
+     * @param stockSettings whether the clients keep Hazelcast's defaults. A shorter heartbeat would hide how long most users' clients
+     *     wait for a frozen member
+     * @throws CommandFailed if no member answers
+     */
+    public static GridConnection open(GridUnderLoad grid, boolean stockSettings) {
+        HazelcastInstance writer = client(grid, stockSettings, false);
         if (grid.client() == LoadingClient.RESILIENT) {
             // The first client has shown that a member answers. It would shut down for good if all members were away
             // for seconds.
             writer.shutdown();
-            return resilient(grid, client(grid, true));
+            return resilient(grid, client(grid, stockSettings, true));
         }
         try {
-            return new GridConnection(writer, client(grid, false), null);
+            return new GridConnection(writer, client(grid, stockSettings, false), null);
         } catch (RuntimeException failed) {
             writer.shutdown();
             throw failed;
@@ -55,8 +59,9 @@ public final class GridConnection implements AutoCloseable {
         }
     }
 
-    private static HazelcastInstance client(GridUnderLoad grid, boolean outlastsMembers) {
-        ClientConfig config = GridClients.config(grid.addresses());
+    private static HazelcastInstance client(GridUnderLoad grid, boolean stockSettings, boolean outlastsMembers) {
+        ClientConfig config =
+                stockSettings ? GridClients.stockConfig(grid.addresses()) : GridClients.config(grid.addresses());
         config.setClusterName(grid.cluster());
         if (outlastsMembers) {
             config.getConnectionStrategyConfig()

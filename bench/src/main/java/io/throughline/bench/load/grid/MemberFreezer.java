@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Freezes a member on this machine with SIGSTOP, and resumes it. For one thread.
  *
- * <p>Nothing else would ever resume the member, so that must not depend on how this JVM ends. A shell therefore waits for the end of its
+ * <p>Nothing else would ever resume a member that is not expelled, so that must not depend on how this JVM ends. A shell therefore waits for the end of its
  * input, which is a pipe from this JVM, and then sends SIGCONT. The system closes that pipe even after SIGKILL.
  */
 public final class MemberFreezer {
@@ -49,6 +49,17 @@ public final class MemberFreezer {
         return member;
     }
 
+    /** A frozen member ends when the others have expelled it, unless it is resumed before that. */
+    public boolean hasEnded() {
+        return !process.isAlive();
+    }
+
+    /** Whether one of these members is a new process that has taken this member's place. */
+    public boolean hasSuccessorAmong(List<Members.Member> members) {
+        return members.stream()
+                .anyMatch(other -> other.name().equals(member) && other.pid() != 0 && other.pid() != process.pid());
+    }
+
     /** @throws CommandFailed if the member has ended, or cannot be signalled */
     public void freeze() {
         if (!process.isAlive()) {
@@ -80,7 +91,7 @@ public final class MemberFreezer {
         try {
             waiting.getOutputStream().close();
             if (waiting.onExit().join().exitValue() != 0) {
-                process.resume(); // Somebody has killed the shell.
+                process.resume(); // Somebody has killed the shell, or the member.
             }
         } catch (IOException e) {
             process.resume();

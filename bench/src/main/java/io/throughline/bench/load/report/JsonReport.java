@@ -48,7 +48,12 @@ public final class JsonReport {
     }
 
     private static ObjectNode freeze(FreezeResult freeze) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode().put("member", freeze.member());
+        ObjectNode node = JsonNodeFactory.instance
+                .objectNode()
+                .put("member", freeze.member())
+                .put("endedAfterSeconds", freeze.endedAfterSeconds())
+                .put("restarted", freeze.restarted())
+                .put("slowestMillis", freeze.slowestMillis());
         for (FreezeResult.Part part : freeze.parts()) {
             ObjectNode phase = node.putObject(part.name()).put("seconds", part.seconds());
             phase.set("puts", calls(part.puts()));
@@ -61,7 +66,8 @@ public final class JsonReport {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         node.put("achievedPerSecond", calls.achieved())
                 .put("succeeded", calls.latency().count())
-                .put("failed", calls.failed());
+                .put("failed", calls.failed())
+                .put("slowestFailureMillis", calls.slowestFailureMillis());
         addLatency(node, calls.latency());
         addDirect(node, calls.direct());
         return node;

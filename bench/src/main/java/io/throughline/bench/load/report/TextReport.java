@@ -115,6 +115,14 @@ public final class TextReport {
         lines.add(format(PHASE_ROW, "", "", "achieved/s", "p50", "p99", "max", "failed", "direct"));
         freeze.parts().forEach(part -> lines.add(row("puts", part, part.puts())));
         freeze.parts().forEach(part -> lines.add(row("gets", part, part.gets())));
+        lines.add("The slowest call that succeeded or failed took " + Progress.milliseconds(freeze.slowestMillis())
+                + ".");
+        Double ended = freeze.endedAfterSeconds();
+        if (ended != null) {
+            lines.add(format(
+                    "%s ended %.1f s after it was frozen, and %s.",
+                    freeze.member(), ended, freeze.restarted() ? "was started again" : "has not been started again"));
+        }
     }
 
     private static String slowest(StreamResult stream) {

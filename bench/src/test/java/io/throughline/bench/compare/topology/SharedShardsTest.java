@@ -173,7 +173,8 @@ final class SharedShardsTest {
                 RUN,
                 KEYS,
                 VALUE_BYTES,
-                4);
+                4,
+                false);
         return LoaderProcess.start(setup, new ClassPaths(temp), temp);
     }
 }

@@ -19,6 +19,13 @@ final class TallyTest {
     }
 
     @Test
+    void the_wait_of_an_operation_that_failed_is_not_hidden() {
+        tally.failure(System.nanoTime() - 60_000_000_000L, Failure.of(new IllegalStateException("no answer")));
+
+        assertThat(tally.in(Phase.BEFORE).slowestFailureMillis()).isGreaterThanOrEqualTo(60_000);
+    }
+
+    @Test
     void
             an_operation_belongs_to_the_freeze_if_it_waited_through_any_of_it_and_to_the_rate_of_the_phase_that_answered_it() {
         Failure failure = Failure.of(new IllegalStateException("no answer"));

@@ -54,6 +54,16 @@ final class MemberFreezerTest {
     }
 
     @Test
+    void a_member_that_is_killed_while_frozen_is_known_to_have_ended() throws InterruptedException {
+        MemberFreezer freezer = new MemberFreezer("member-1", ProcessIdentity.of(member.toHandle()));
+        freezer.freeze();
+        assertThat(freezer.hasEnded()).isFalse();
+        member.destroyForcibly().waitFor();
+        freezer.resume();
+        assertThat(freezer.hasEnded()).isTrue();
+    }
+
+    @Test
     void a_member_is_resumed_even_if_the_load_is_killed() throws IOException {
         Process load = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
