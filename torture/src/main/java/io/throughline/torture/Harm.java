@@ -71,7 +71,8 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
     /** A shard is well while it has its primary and one standby, whatever becomes of its change feed. */
     private static List<Type> types(FaultName fault) {
         return switch (fault) {
-            case KILL_MEMBER, KILL_LOCKED, STALL_MEMBER, PROMOTE_STALLED -> List.of(Type.MEMBER);
+            case KILL_MEMBER, KILL_LOCKED, STALL_MEMBER, STALL_BRIEFLY, STALL_MACHINE, PROMOTE_STALLED ->
+                List.of(Type.MEMBER);
             case REPLACE_WRITER -> List.of(Type.MEMBER, Type.SLOW_SHARD);
             case RESTART_ALL -> List.of(Type.MEMBER, Type.SHARD);
             case CUT_NETWORK, CUT_LINK -> List.of(Type.CUT);

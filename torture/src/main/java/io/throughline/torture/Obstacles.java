@@ -15,6 +15,8 @@ final class Obstacles {
         return switch (fault) {
             case KILL_MEMBER,
                     STALL_MEMBER,
+                    STALL_BRIEFLY,
+                    STALL_MACHINE,
                     KILL_PRIMARY,
                     STALL_PRIMARY,
                     SILENCE_PRIMARY,

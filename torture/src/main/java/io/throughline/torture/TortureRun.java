@@ -99,7 +99,7 @@ final class TortureRun {
                         plan.folder().path().resolve("mover.log"),
                         plan.seed(),
                         line -> say.accept(seconds(clock) + line))) {
-            Supplier<List<String>> health = () -> ailments(grid, interceptor);
+            Supplier<List<String>> health = () -> ailments(grid, cluster, interceptor);
             metrics.start();
             cluster.start(grid.config(), plan.moves());
             openClients(roster, clock);
@@ -165,8 +165,9 @@ final class TortureRun {
     }
 
     /** Hazelcast forgets an interceptor when all members restart, so the grid is well only when it has been added again. */
-    private static List<String> ailments(TortureGrid grid, InterceptorClient interceptor) {
-        List<String> ailments = grid.ailments();
+    private static List<String> ailments(TortureGrid grid, ClusterWatch cluster, InterceptorClient interceptor) {
+        List<String> ailments = new ArrayList<>(grid.ailments());
+        ailments.addAll(cluster.missingMembers());
         return ailments.isEmpty() ? interceptor.add() : ailments;
     }
 

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 final class FaultsTortureTest {
 
     /**
-     * This seed freezes a member for 6 s, after which it is still in the cluster. It splits the network for 14 s, which is long enough for
-     * the others to replace the member that is cut off.
+     * This seed freezes a member for 1 s, which is too short for an expulsion. It then freezes the master for 10 s, kills the second
+     * member, and cuts the third off for 10 s. So no member ends twice.
      */
-    private static final String SEED = "2925";
+    private static final String SEED = "30813";
 
     @Test
     void the_promises_hold_through_a_failover_a_freeze_a_kill_and_a_split() throws Exception {
@@ -27,7 +27,7 @@ final class FaultsTortureTest {
                 progress,
                 "--once",
                 "--seconds=600",
-                "--faults=kill-primary,stall-member,kill-member,cut-network",
+                "--faults=kill-primary,stall-briefly,stall-member,kill-member,cut-network",
                 "--seed=" + SEED,
                 "--pause=100",
                 "--key-format=text",
@@ -37,16 +37,16 @@ final class FaultsTortureTest {
 
         JsonNode faults = report.path("faults");
         assertThat(faults.findValuesAsText("name"))
-                .containsExactly("kill-primary", "stall-member", "kill-member", "cut-network");
+                .containsExactly("kill-primary", "stall-briefly", "stall-member", "kill-member", "cut-network");
         assertThat(progress.toString())
                 .contains(target(faults.get(0)) + " does not answer and is replaced")
                 .containsPattern("shard-\\d/node-\\d is primary")
-                .contains(target(faults.get(2)) + " ended with exit code 137");
-        assertACallWaitedFor(faults.get(1), report);
-        assertThat(report.path("failures").fieldNames())
-                .toIterable()
-                .as("the member that was cut off has refused calls")
-                .anyMatch(failure -> failure.contains("SplitBrainProtection"));
+                // The network's proxies pass no reset on, so the watchdog can miss the expulsion.
+                // The member then exits when it resumes.
+                .contains(target(faults.get(2)) + " ended with exit code")
+                .contains(target(faults.get(3)) + " ended with exit code 137")
+                .contains(target(faults.get(4)) + " ended with exit code");
+        assertACallWaitedFor(faults.get(2), report);
 
         assertThat(report.path("verdict").asText()).isEqualTo("good");
         assertThat(report.path("keys").intValue()).isPositive();
@@ -65,14 +65,13 @@ final class FaultsTortureTest {
     /** A slow machine only prolongs the wait. The report has the slowest call that ended in each second. */
     private static void assertACallWaitedFor(JsonNode fault, JsonNode report) {
         double begun = fault.path("begun").doubleValue();
-        double half = (fault.path("ended").doubleValue() - begun) / 2;
-        double middle = begun + half;
+        double ended = fault.path("ended").doubleValue();
         assertThat(report.path("clients").findParents("slowestMillis"))
-                .as("a call has waited through the middle of %s, for at least half of its time", fault)
+                .as("a call has waited during %s, for at least half of the 2 s until the expulsion", fault)
                 .anyMatch(second -> {
                     double start = second.path("at").longValue() * 1_000.0;
                     double waited = second.path("slowestMillis").doubleValue();
-                    return waited >= half && start - waited < middle && middle < start + 1_000;
+                    return waited >= 1_000 && start - waited < ended && begun < start;
                 });
     }
 }

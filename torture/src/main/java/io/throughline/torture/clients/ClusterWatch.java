@@ -162,6 +162,16 @@ public final class ClusterWatch implements MigrationListener, AutoCloseable {
         return new Whereabouts(partitions, owners, shards.all(), List.copyOf(migrations), losses);
     }
 
+    /** Returns a line for each member that is not in the cluster. One that resumes after its expulsion may still say that it is ready. */
+    public List<String> missingMembers() {
+        Set<String> listed =
+                observer.getCluster().getMembers().stream().map(this::name).collect(Collectors.toSet());
+        return namesByAddress.values().stream()
+                .filter(name -> !listed.contains(name))
+                .map(name -> name + " is not in the cluster")
+                .toList();
+    }
+
     /** Says so if the record is incomplete. */
     public List<String> ailments() {
         return looks.stream().anyMatch(Future::isDone)

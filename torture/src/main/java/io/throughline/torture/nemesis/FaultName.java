@@ -5,7 +5,11 @@ import java.util.stream.Stream;
 /** The faults by name, and how long each may last. */
 public enum FaultName {
     KILL_MEMBER("kill-member", 0, 0, "SIGKILL to a member; the watch starts it again"),
-    STALL_MEMBER("stall-member", 1, 15, "SIGSTOP to a member, SIGCONT 1 to 15 s later"),
+    STALL_MEMBER(
+            "stall-member",
+            1,
+            15,
+            "SIGSTOP to a member for 1 to 15 s; after 2 s it is expelled, and its watchdog then kills it"),
     KILL_PRIMARY("kill-primary", 0, 0, "SIGKILL to a primary and its children; the watch promotes a standby"),
     STALL_PRIMARY("stall-primary", 1, 15, "SIGSTOP to a primary and its children; past some 7 s it is replaced"),
     KILL_STANDBY("kill-standby", 0, 0, "SIGKILL to a standby; the watch starts it again"),
@@ -22,13 +26,14 @@ public enum FaultName {
             "replace-writer",
             14,
             15,
-            "a shard's commits stall, so that a member's writes queue; the member is stalled until"
+            "a shard's commits stall, so that a member's writes queue; its machine is stalled until"
                     + " others have replaced it"),
+    /** After a longer stall the backup would be expelled, and could not be promoted. */
     PROMOTE_STALLED(
             "promote-stalled",
             1,
-            3,
-            "SIGSTOP to a backup for 1 to 3 s, then SIGKILL to an owner that has excused it, and SIGCONT"),
+            1.5,
+            "SIGSTOP to a backup for 1 to 1.5 s, then SIGKILL to an owner that has excused it, and SIGCONT"),
     LOCK_KEYS("lock-keys", 1, 3, "a client holds the locks of two keys: writes and evictions wait, reads don't"),
     CUT_LINK(
             "cut-link",
@@ -66,14 +71,24 @@ public enum FaultName {
             "kill-locked",
             16,
             18,
-            "a client locks keys that were written directly, and holds them through SIGKILL to a member");
+            "a client locks keys that were written directly, and holds them through SIGKILL to a member"),
+    STALL_BRIEFLY(
+            "stall-briefly",
+            0.5,
+            1.5,
+            "SIGSTOP to a member for 0.5 to 1.5 s; clients fall back, and it stays in the cluster"),
+    STALL_MACHINE(
+            "stall-machine",
+            2,
+            15,
+            "SIGSTOP to a member and its watchdog for 2 to 15 s; it resumes after it was expelled");
 
     private final String text;
-    private final int shortestSeconds;
-    private final int longestSeconds;
+    private final double shortestSeconds;
+    private final double longestSeconds;
     private final String deed;
 
-    FaultName(String text, int shortestSeconds, int longestSeconds, String deed) {
+    FaultName(String text, double shortestSeconds, double longestSeconds, String deed) {
         this.text = text;
         this.shortestSeconds = shortestSeconds;
         this.longestSeconds = longestSeconds;
@@ -95,12 +110,12 @@ public enum FaultName {
         return this == CUT_FEED || this == DISABLE_TRIGGERS || this == DROP_TRIGGERS || this == RESTORE_SHARD;
     }
 
-    int shortestSeconds() {
-        return shortestSeconds;
+    int shortestMillis() {
+        return (int) (shortestSeconds * 1_000);
     }
 
-    int longestSeconds() {
-        return longestSeconds;
+    int longestMillis() {
+        return (int) (longestSeconds * 1_000);
     }
 
     /** @throws IllegalArgumentException if there is none of this name */

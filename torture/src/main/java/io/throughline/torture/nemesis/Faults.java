@@ -32,7 +32,8 @@ public final class Faults {
         LocalGrid grid = torture.local();
         return switch (name) {
             case KILL_MEMBER -> MemberFault.kill(grid);
-            case STALL_MEMBER -> MemberFault.stall(grid);
+            case STALL_MEMBER, STALL_BRIEFLY -> MemberFault.stall(grid);
+            case STALL_MACHINE -> new StallMachine(grid);
             case KILL_PRIMARY -> NodeFault.killPrimary(grid.shards());
             case STALL_PRIMARY -> NodeFault.stallPrimary(grid.shards());
             case SILENCE_PRIMARY -> new SilencePrimary(torture);

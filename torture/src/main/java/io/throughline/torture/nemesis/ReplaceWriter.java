@@ -6,7 +6,6 @@ import io.throughline.localpostgres.Node;
 import io.throughline.localpostgres.Shard;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stalls a member that still has writes to send: a moment before, its shard's commits stall for want of a standby, so that they
@@ -18,10 +17,11 @@ final class ReplaceWriter implements FaultInjector {
     private static final long QUEUEING_MILLIS = 1_500;
 
     private final LocalGrid grid;
-    private @Nullable MemberProcess struck;
+    private final StallMachine machine;
 
     ReplaceWriter(LocalGrid grid) {
         this.grid = grid;
+        this.machine = new StallMachine(grid);
     }
 
     @Override
@@ -33,8 +33,7 @@ final class ReplaceWriter implements FaultInjector {
         try {
             grid.shards().pauseSenders(primary);
             TimeUnit.MILLISECONDS.sleep(QUEUEING_MILLIS);
-            struck = member;
-            member.pause();
+            machine.freeze(member);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -45,10 +44,6 @@ final class ReplaceWriter implements FaultInjector {
 
     @Override
     public void heal() {
-        MemberProcess member = struck;
-        if (member != null) {
-            member.resume();
-            struck = null;
-        }
+        machine.heal();
     }
 }

@@ -59,7 +59,7 @@ public final class Schedule {
     }
 
     private Step step(Duration at, FaultName fault) {
-        Duration lasts = millis(fault.shortestSeconds() * 1_000, fault.longestSeconds() * 1_000);
+        Duration lasts = millis(fault.shortestMillis(), fault.longestMillis());
         return new Step(at, lasts, fault, random.nextInt(MANY_TARGETS));
     }
 

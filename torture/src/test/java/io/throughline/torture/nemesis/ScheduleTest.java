@@ -62,8 +62,8 @@ final class ScheduleTest {
             assertThat(round.steps())
                     .allSatisfy(step -> assertThat(step.lasts())
                             .isBetween(
-                                    Duration.ofSeconds(step.fault().shortestSeconds()),
-                                    Duration.ofSeconds(step.fault().longestSeconds())));
+                                    Duration.ofMillis(step.fault().shortestMillis()),
+                                    Duration.ofMillis(step.fault().longestMillis())));
         });
     }
 

@@ -16,7 +16,7 @@ enum Sabotage {
 
     /** Attempts that their clients gave up on overwrite what came after. */
     ROW_GUARD(
-            Run.of("stall-member"),
+            Run.of("stall-briefly"),
             Map.of(
                     "WHERE batch.deadline BETWEEN %s AND %s + ? AND",
                             "WHERE (batch.deadline BETWEEN %s AND %s + ? OR true) AND",
@@ -28,7 +28,7 @@ enum Sabotage {
 
     /** An operation that is sent again takes effect again. */
     IDEMPOTENT_RETRY(
-            Run.of("stall-member,kill-member,kill-primary"),
+            Run.of("stall-briefly,kill-member,kill-primary"),
             Map.of(
                     "(row.attempts IS NULL OR excluded.attempts[1] <> ALL (row.attempts))", "true",
                     "(row.attempts IS NULL OR given.id <> ALL (row.attempts))", "true",
@@ -36,7 +36,7 @@ enum Sabotage {
 
     /** A client reads from memory what it wrote past it. */
     OVERLAY(
-            Run.of("stall-member,lock-keys").with(4, "resilient", "mixed,burst"),
+            Run.of("stall-briefly,lock-keys").with(4, "resilient", "mixed,burst"),
             new EmptyMethod("io/throughline/client/Overlay", "has")),
 
     /** Commits don't wait for standbys, and nobody notices. */
@@ -120,12 +120,12 @@ enum Sabotage {
             new EmptyMethod("io/throughline/mapstore/feature/excuses/PromotedCopies", "check")),
     /** Attempts are combined without a wait and stored as an ordinary put, so the row neither judges nor remembers them. */
     COMBINED_ATTEMPTS(
-            Run.of("stall-member").with(4, "resilient", "burst,plain-burst"),
+            Run.of("stall-briefly").with(4, "resilient", "burst,plain-burst"),
             new OtherCall("io/throughline/mapstore/feature/combining/QueuedCall", "getInvocationTime"),
             new OtherCall("io/throughline/mapstore/feature/combining/RunRow", "overwriting")),
     /** A batch of direct writes sends the oldest write of a key, and skips the newer ones. */
     SKIPPED_WRITES(
-            Run.of("stall-member").with(2, "resilient", "burst,plain-burst"),
+            Run.of("stall-briefly").with(2, "resilient", "burst,plain-burst"),
             new OtherCall("io/throughline/client/direct/KeyWrites", "max")),
     /** A member answers a batch of evictions as done, and keeps its copies. */
     BATCHED_EVICTIONS(
