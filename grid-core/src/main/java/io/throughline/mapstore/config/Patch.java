@@ -298,7 +298,12 @@ public enum Patch {
             Kind.FEATURE,
             LackedBy.NONE,
             "Leaves out of a client's getDistributedObjects our own executors and topic, and the kinds that Node.js does not have.",
-            "That call fails in Node.js.");
+            "That call fails in Node.js."),
+    SHARED_VIEWS(
+            Kind.FEATURE,
+            LackedBy.BOTH,
+            "Lets Java and Python clients get the member list and the partition table from several members.",
+            "If a client's first member freezes, the client sends it calls until its own heartbeat times out, by default after 60 s.");
 
     /** Which members cannot have a patch. A stock member is one that Hazelcast's own code has started. */
     public enum LackedBy {

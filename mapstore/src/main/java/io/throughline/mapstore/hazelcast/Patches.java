@@ -38,6 +38,7 @@ import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.MemberEvictions;
 import io.throughline.mapstore.hazelcast.speedup.MemberReads;
 import io.throughline.mapstore.hazelcast.speedup.MemoryHits;
+import io.throughline.mapstore.hazelcast.view.SharedViews;
 import io.throughline.mapstore.writer.GridMembers;
 import java.util.List;
 import java.util.Objects;
@@ -271,6 +272,7 @@ public final class Patches implements AutoCloseable {
         states.install(() -> ClassAdvice.putInto(hooks().messages(), engine.getNode()), Patch.CLASS_ADVICE);
         install(Patch.OBJECT_LISTS, hooks -> hooks.lists().filterWith(new UnlistedObjects()));
         startLease();
+        shareViews();
         judgeSettings(settings);
         requireCorrections();
         if (joinedAlready) {
@@ -316,6 +318,21 @@ public final class Patches implements AutoCloseable {
     /** Returns the check of this member's lease, which is always true for a member that has none. */
     public BooleanSupplier leaseCheck() {
         return MemberLease.of(engine)::isHeld;
+    }
+
+    /** A stock member has no lease, so it could not tell whether its view is the majority's. */
+    private void shareViews() {
+        MemberLease lease = engine.getServiceOrNull(MemberLease.SERVICE_NAME);
+        if (lease == null) {
+            return;
+        }
+        if (config.majority() < config.members()) {
+            install(
+                    Patch.SHARED_VIEWS,
+                    hooks -> SharedViews.putInto(hooks.messages(), engine.getNode(), lease::isHeld));
+        } else {
+            states.mark(State.NOT_NEEDED, "a grid of one or two members cannot replace one", Patch.SHARED_VIEWS);
+        }
     }
 
     private void requireCorrections() {

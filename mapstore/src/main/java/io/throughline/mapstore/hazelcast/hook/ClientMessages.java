@@ -41,6 +41,8 @@ public final class ClientMessages {
         PARTITION_WRITES,
         /** Answers requests for the list of distributed objects. */
         OBJECT_LISTS,
+        /** Serves requests for the cluster view, and passes the client on to other members. */
+        SHARED_VIEWS,
         /** Answers calls on a whole map from its rows. */
         WHOLE_MAP_CALLS
     }
