@@ -306,6 +306,9 @@ public final class Patches implements AutoCloseable {
 
     /** An expelled member's successors drop their copies of its entries, which needs the two other patches. */
     private void startLease() {
+        if (engine.getServiceOrNull(MemberLease.SERVICE_NAME) == null) {
+            return; // Only PatchedNode's connections carry beats.
+        }
         if (config.majority() == 1) {
             states.mark(State.NOT_NEEDED, "a grid of one member replaces nobody", Patch.MEMBER_LEASE);
         } else if (hasRecordStores && states.status(Patch.EXCUSED_BACKUPS).state() == State.ACTIVE) {
