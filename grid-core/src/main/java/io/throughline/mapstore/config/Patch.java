@@ -302,8 +302,8 @@ public enum Patch {
     SHARED_VIEWS(
             Kind.FEATURE,
             LackedBy.BOTH,
-            "Lets Java and Python clients get the member list and the partition table from several members.",
-            "If a client's first member freezes, the client sends it calls until its own heartbeat times out, by default after 60 s.");
+            "Lets Python clients get the member list and the partition table from several members.",
+            "If a Python client's first member freezes and is not ended, the client sends it calls until its own heartbeat times out, by default after 60 s.");
 
     /** Which members cannot have a patch. A stock member is one that Hazelcast's own code has started. */
     public enum LackedBy {

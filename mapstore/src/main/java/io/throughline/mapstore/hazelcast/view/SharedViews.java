@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.view;
 
-import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.client.impl.ClientEndpoint;
 import com.hazelcast.client.impl.ClusterViewListenerService;
 import com.hazelcast.client.impl.protocol.ClientMessage;
@@ -21,15 +20,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a stock client listen to several members, so that it learns that a frozen one was replaced. Thread-safe.
+ * Makes a Python client listen to several members, so that it learns that a frozen one was replaced. Thread-safe.
  *
  * <p>A client asks only one member for the cluster view. If that member freezes, the client sends it calls until its own heartbeat times
  * out, by default after 60 s. But a client whose request fails asks another member, logs no warning, and still takes the events of the
- * failed request (Java's {@code ClientClusterViewListenerService}, Python's {@code ClusterViewListenerService}). So a member serves the
+ * failed request ({@code ClusterViewListenerService}). So a member serves the
  * request, and fails it when {@link Subscription} says so.
  *
  * <p>The last request stays unanswered, and clients give it no timeout. After an answer, only a closed connection would make the client
- * ask again, so it would be back to one member once the others had restarted. The price is one of a Java client's concurrent invocations.
+ * ask again, so it would be back to one member once the others had restarted.
+ *
+ * <p>Java's client behaves alike, but is left out. The open request would count against its {@code hazelcast.client.max.concurrent.invocations},
+ * which a member cannot see, and break the programs that use that limit up. It asks another member when the frozen one is ended.
  */
 public final class SharedViews {
 
@@ -75,11 +77,9 @@ public final class SharedViews {
                 .scheduleWithRepetition(shared::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Management Center has a type of its own. A Python client does not tell its routing, and with one connection it just asks again. */
+    /** A client does not tell its routing, and with one connection it just asks again. */
     private static boolean canBePassedOn(ClientEndpoint client) {
-        boolean java = ConnectionType.JAVA_CLIENT.equals(client.getClientType())
-                && client.getRoutingMode() == RoutingMode.ALL_MEMBERS;
-        return (java || ConnectionType.PYTHON_CLIENT.equals(client.getClientType()))
+        return ConnectionType.PYTHON_CLIENT.equals(client.getClientType())
                 && KNOWN_RELEASES
                         .matcher(String.valueOf(client.getClientVersion()))
                         .matches();
