@@ -61,8 +61,8 @@ class LostAnswerTest {
     @Test
     void a_put_long_answered_unknown_never_lands_after_newer_ones() throws Exception {
         onlyTheEpochProtects();
-        Held held = shard.proxy.holdToServer();
         shard.proxy.refuseNew(true);
+        Held held = shard.proxy.holdToServer();
         CompletableFuture<Void> put =
                 shard.grid.kv().setAsync(shard.key, "given up").toCompletableFuture();
         assertThatThrownBy(() -> resultOf(put))
@@ -83,8 +83,8 @@ class LostAnswerTest {
         database.execute("shard-2", "ALTER TABLE kv.entries ADD CHECK (value <> 'in doubt')");
         shard.grid.kv().set(shard.key, "before");
         ByteArrayOutputStream traffic = shard.proxy.record();
-        Held held = shard.proxy.holdToServer();
         shard.proxy.refuseNew(true);
+        Held held = shard.proxy.holdToServer();
         CompletableFuture<Void> put =
                 shard.grid.kv().setAsync(shard.key, "in doubt").toCompletableFuture();
         await().until(held::hasBytes);
@@ -111,8 +111,8 @@ class LostAnswerTest {
     @Test
     void after_an_unknown_outcome_the_entry_is_evicted_and_the_next_read_asks_the_shard() throws Exception {
         shard.grid.kv().set(shard.key, "outlasts the test unless it is evicted", 1, TimeUnit.HOURS);
-        shard.proxy.holdToServer();
         shard.proxy.refuseNew(true);
+        shard.proxy.holdToServer();
         CompletableFuture<Void> put =
                 shard.grid.kv().setAsync(shard.key, "in doubt").toCompletableFuture();
         assertThatThrownBy(() -> resultOf(put)).hasMessageContaining("[UNKNOWN");
@@ -138,11 +138,12 @@ class LostAnswerTest {
 
     /** Returns how long the later puts took to fail. */
     private Duration putWhileTheLaneHangs() {
-        Held held = shard.proxy.holdToServer();
+        ByteArrayOutputStream traffic = shard.proxy.record();
         shard.proxy.refuseNew(true);
+        shard.proxy.holdToServer();
         CompletableFuture<Void> first =
                 shard.grid.kv().setAsync(shard.key, "hangs").toCompletableFuture();
-        await().until(held::hasBytes);
+        await().until(() -> traffic.toString(StandardCharsets.ISO_8859_1).contains("hangs"));
         long begin = System.nanoTime();
         // One of the first one's partition would wait for it, whatever the lane does.
         PartitionService partitions = shard.grid.member(0).getPartitionService();
