@@ -4,6 +4,7 @@ import com.hazelcast.internal.serialization.Data;
 import com.hazelcast.internal.util.ExceptionUtil;
 import com.hazelcast.map.impl.recordstore.Storage;
 import com.hazelcast.spi.impl.NodeEngine;
+import com.hazelcast.spi.impl.operationservice.SplitBrainProtectionCheckAwareOperation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Evicts entries whose rows others have changed, also locked ones. It waits in the queue of its map and partition, so it comes after every
  * load that may have read an old row.
  */
-public final class ForgetOperation extends LocalOperation {
+public final class ForgetOperation extends LocalOperation implements SplitBrainProtectionCheckAwareOperation {
 
     private final boolean everything;
     private final List<Data> keys;
@@ -28,6 +29,12 @@ public final class ForgetOperation extends LocalOperation {
     @Override
     protected List<Data> keys() {
         return keys;
+    }
+
+    /** Dropping copies needs neither the lease nor a majority, and a refusal would leave old ones for the time after. */
+    @Override
+    public boolean shouldCheckSplitBrainProtection() {
+        return false;
     }
 
     /** Evicts on the calling thread, which must be the partition's. It passes the queue, and works while the partition is migrating. */
