@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.localmembers.MemberProcess;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.member.HeldKey;
 import io.throughline.member.SharedGrid;
 import java.io.IOException;
@@ -132,10 +133,13 @@ class KilledMembersTest {
     @Test
     void the_third_keeps_every_entry_in_memory_when_two_are_lost_at_once_and_refuses_until_they_are_back()
             throws IOException {
+        // It also drops them for 30 s after an expulsion, which an earlier test may have caused.
+        Deadline afterExpulsion = Deadline.after(Duration.ofSeconds(40));
         for (int round = 1; ; round++) {
+            boolean last = round >= 3 && afterExpulsion.hasPassed();
             long drops = dropsOf(3);
             double loads = loadsAfterLosingTwo();
-            if (dropsOf(3) == drops || round == 3) {
+            if (dropsOf(3) == drops || last) {
                 assertThat(loads).as("reads that had to ask a shard").isZero();
                 return;
             }

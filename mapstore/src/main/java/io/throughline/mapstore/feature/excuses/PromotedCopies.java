@@ -2,6 +2,7 @@ package io.throughline.mapstore.feature.excuses;
 
 import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
+import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.feature.excuses.Claims.Claim;
 import io.throughline.mapstore.hazelcast.correction.record.ForgetOperation;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
@@ -34,6 +35,7 @@ final class PromotedCopies {
     private final Claims claims;
     private final Duration backupTimeout;
     private @Nullable Claim trust;
+    private Deadline nextLog = Deadline.now();
 
     PromotedCopies(NodeEngineImpl engine, Claims claims, Duration backupTimeout) {
         this.engine = engine;
@@ -53,9 +55,24 @@ final class PromotedCopies {
                         && !records.getStorage().isEmpty())
                 .map(records -> records.getName())
                 .toList();
-        if (!maps.isEmpty() && (MemberLease.of(engine).hasExpelledLately() || !isTrusted())) {
+        if (!maps.isEmpty() && (followsExpulsion() || !isTrusted())) {
             maps.forEach(map -> new ForgetOperation(map, null).runNow(engine, partition));
         }
+    }
+
+    private synchronized boolean followsExpulsion() {
+        boolean expelled = MemberLease.of(engine).hasExpelledLately();
+        if (expelled && nextLog.hasPassed()) {
+            nextLog = Deadline.after(USE_OF_TRUST);
+            logDrop("A member has just been expelled");
+        }
+        return expelled;
+    }
+
+    private static void logDrop(String reason) {
+        log.info(
+                "This member has been promoted, and drops its backup replicas of those partitions, which may be old. {}",
+                reason);
     }
 
     /** A pause after the check of the time does no harm, because the partition gets no new copies and the old ones expire. */
@@ -70,9 +87,7 @@ final class PromotedCopies {
                     .completeOnTimeout(
                             Optional.of("A shard has not answered in time"), PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                     .join()
-                    .ifPresent(reason -> log.info(
-                            "This member has been promoted, and drops its backup replicas of those partitions, which may be old. {}",
-                            reason));
+                    .ifPresent(PromotedCopies::logDrop);
         }
         return trust.isGranted();
     }
