@@ -12,6 +12,9 @@ import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.client.config.RoutingMode;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
+import com.hazelcast.partition.MigrationListener;
+import com.hazelcast.partition.MigrationState;
+import com.hazelcast.partition.ReplicaMigrationEvent;
 import com.hazelcast.query.Predicates;
 import io.throughline.localmembers.MemberProcess;
 import io.throughline.localpostgres.Shard;
@@ -166,7 +169,9 @@ class FrozenMemberTest {
         String key = writtenKeyOf(frozen);
         IMap<String, String> connectedToItFirst =
                 clientOf(frozen, RoutingMode.ALL_MEMBERS).getMap("cached");
+        Future<Long> firstCopy = timeOfFirstNewBackupAmong(3);
 
+        long began = System.nanoTime();
         frozen.pause();
         // Their backups fill its receive buffers, behind which an orderly close would wait.
         for (int i = 0; i < 60; i++) {
@@ -176,6 +181,9 @@ class FrozenMemberTest {
         assertThat(resultOf(connectedToItFirst.getAsync(key).toCompletableFuture()))
                 .isEqualTo("old");
         assertThat(frozen.exitCode()).succeedsWithin(PATIENCE);
+        assertThat(Duration.ofNanos(resultOf(firstCopy) - began))
+                .as("the time that new backup replicas have left to those calls")
+                .isGreaterThan(SILENCE.plusSeconds(2));
     }
 
     @Test
@@ -190,6 +198,29 @@ class FrozenMemberTest {
 
         await().ignoreExceptions().until(() -> "old".equals(kv.get(key)));
         assertThat(owns(needed, key)).isTrue();
+    }
+
+    private Future<Long> timeOfFirstNewBackupAmong(int size) {
+        CompletableFuture<Long> time = new CompletableFuture<>();
+        client.getPartitionService().addMigrationListener(new MigrationListener() {
+            @Override
+            public void replicaMigrationCompleted(ReplicaMigrationEvent event) {
+                if (event.getReplicaIndex() > 0
+                        && client.getCluster().getMembers().size() == size) {
+                    time.complete(System.nanoTime());
+                }
+            }
+
+            @Override
+            public void replicaMigrationFailed(ReplicaMigrationEvent event) {}
+
+            @Override
+            public void migrationStarted(MigrationState state) {}
+
+            @Override
+            public void migrationFinished(MigrationState state) {}
+        });
+        return time;
     }
 
     private void assertSizeStays(int size) {

@@ -70,11 +70,8 @@ public final class GridWatch implements AutoCloseable {
             case TELL_END ->
                 progress.step(
                         member.name(),
-                        "ended with exit code " + exitCode(member) + ", starts again"
-                                + (watch.pause().isZero()
-                                        ? ""
-                                        : " in " + watch.pause().toSeconds() + " s")
-                                + " (its log: " + member.log() + ")"
+                        "ended with exit code " + exitCode(member) + ", starts again in "
+                                + watch.pause().toSeconds() + " s (its log: " + member.log() + ")"
                                 + member.whyEnded().map(reason -> ": " + reason).orElse(""));
             case RESTART -> {
                 if (RunningMembers.mayStartAnother(grid.members().all())) {

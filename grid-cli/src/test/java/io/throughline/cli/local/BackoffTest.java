@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 class BackoffTest {
 
     @Test
-    void the_first_restart_is_at_once_and_then_they_come_slower_up_to_half_a_minute() {
+    void the_first_restart_waits_for_the_takeover_and_then_they_come_slower_up_to_half_a_minute() {
         Backoff backoff = Backoff.NONE;
-        long[] expected = {0, 1, 2, 4, 8, 16, 30, 30};
+        long[] expected = {4, 4, 4, 4, 8, 16, 30, 30};
         for (long seconds : expected) {
             backoff = backoff.afterEnd(Duration.ofSeconds(2));
             assertThat(backoff.pause()).isEqualTo(Duration.ofSeconds(seconds));
@@ -22,7 +22,7 @@ class BackoffTest {
         Backoff tired = new Backoff(9);
 
         assertThat(tired.afterEnd(Duration.ofSeconds(59)).pause()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(tired.afterEnd(Duration.ofSeconds(60)).pause()).isZero();
+        assertThat(tired.afterEnd(Duration.ofSeconds(60)).pause()).isEqualTo(Duration.ofSeconds(4));
     }
 
     @Test

@@ -125,8 +125,12 @@ public final class MemberLease {
     }
 
     /** Tells whether a promotion at this moment may be in the place of an expelled member. */
-    public synchronized boolean hasExpelledLately() {
-        return ledger != null && ledger.ticksSinceRelease() < ticksOf(AFTER_EXPULSION.toMillis());
+    public boolean hasExpelledLately() {
+        return hasExpelledWithin(AFTER_EXPULSION);
+    }
+
+    public synchronized boolean hasExpelledWithin(Duration time) {
+        return ledger != null && ledger.ticksSinceRelease() < ticksOf(time.toMillis());
     }
 
     /** Takes the beats out of what a connection reads, so that they wait in no queue of operations. */

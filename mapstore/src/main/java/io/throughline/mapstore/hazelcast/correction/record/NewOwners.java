@@ -6,6 +6,8 @@ import com.hazelcast.map.impl.MapService;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventServiceImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventServiceSegment;
+import io.throughline.mapstore.hazelcast.lease.MemberLease;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -13,20 +15,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Gives clients time to add their listeners to a new member before that member owns a partition. Thread-safe.
+ * Delays migrations for the sake of new owners, in two cases. Thread-safe.
  *
- * <p>A client that connects to all members adds each listener to each member by itself, and an owner publishes events only to the
+ * <p>After an expulsion, the promoted members first answer the calls that have piled up. A migration would turn those calls away once more,
+ * and each would pause for half a second ({@code hazelcast.invocation.retry.pause.millis}).
+ *
+ * <p>Clients get time to add their listeners to a new member before that member owns a partition.
+ * A client that connects to all members adds each listener to each member by itself, and an owner publishes events only to the
  * listeners that it has ({@code ClientListenerServiceImpl.registersLocalOnly}, Hazelcast 5.7.0). A client looks for new members once a
  * second ({@code ConnectToAllClusterMembersTask}), but partitions migrate at once. Other members forward the writes of that time to the
  * new owner, and their events are lost.
  *
- * <p>The partitions serve as usual during the wait, and copies of backups are not refused. No member can see when all clients are done,
+ * <p>The partitions serve as usual during this wait, and copies of backups are not refused. No member can see when all clients are done,
  * so the wait has a fixed length.
  */
 final class NewOwners {
 
     /** A second until a client connects, and the rest for TLS, a login and the listeners on a JVM that has just started. */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final Duration CATCH_UP = Duration.ofSeconds(4);
 
     private final NodeEngineImpl engine;
     private final Map<UUID, Long> firstOffered = new HashMap<>();
@@ -37,11 +45,21 @@ final class NewOwners {
 
     /** To be asked on the partition's owner. */
     boolean mustWait(MigrationInfo migration, long nowNanos) {
+        if (MemberLease.of(engine).hasExpelledWithin(CATCH_UP) && allHaveOwners()) {
+            return true;
+        }
         PartitionReplica destination = migration.getDestination();
         return migration.getDestinationNewReplicaIndex() == 0
                 && ownsNothing(destination)
                 && clientsListen()
                 && nowNanos - firstOffer(destination.uuid(), nowNanos) < WAIT_NANOS;
+    }
+
+    /** The master promotes nobody while a migration is under way ({@code MigrationPlanTask.waitOngoingMigrations}), so that one must end. */
+    private boolean allHaveOwners() {
+        return Stream.of(engine.getNode().partitionService.getInternalPartitions())
+                .map(partition -> partition.getOwnerReplicaOrNull())
+                .allMatch(owner -> owner != null && engine.getClusterService().getMember(owner.uuid()) != null);
     }
 
     private boolean ownsNothing(PartitionReplica member) {

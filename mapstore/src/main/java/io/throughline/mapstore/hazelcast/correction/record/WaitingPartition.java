@@ -30,7 +30,7 @@ import io.throughline.mapstore.hazelcast.hook.PrivateFields;
  *       replica's version before the entries ({@code PartitionReplicaSyncRequestOffloadable}).
  * </ul>
  *
- * <p>A migration to a new member does not get the mark either, until clients have had time to reach that member ({@link NewOwners}).
+ * <p>A migration does not get the mark either while {@link NewOwners} delays it.
  *
  * <p>As thread-safe as Hazelcast's, which sets and clears the mark on the partition thread.
  */
