@@ -1,8 +1,10 @@
 package io.throughline.mapstore.feature.heap;
 
 import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.internal.nio.ConnectionType;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.util.Clock;
+import java.util.Set;
 
 /**
  * Keeps a client from closing a connection on which it waits for all its calls. A client gives up after 8 s of silence, with the shipped
@@ -13,6 +15,16 @@ final class KeepAlive {
 
     private static final long SILENCE_MILLIS = 3_000;
 
+    /**
+     * These clients are known to cope with a fragment. The Go client (1.4.2, {@code Connection.socketReadLoop}) takes all later answers for
+     * parts of it, so its calls on that connection would never end.
+     */
+    private static final Set<String> READ_FRAGMENTS = Set.of(
+            ConnectionType.JAVA_CLIENT,
+            ConnectionType.MC_JAVA_CLIENT,
+            ConnectionType.PYTHON_CLIENT,
+            ConnectionType.NODEJS_CLIENT);
+
     private KeepAlive() {}
 
     /**
@@ -22,7 +34,9 @@ final class KeepAlive {
      */
     static void sendIfDue(ServerConnection connection, boolean heldBack) {
         long longAgo = Clock.currentTimeMillis() - SILENCE_MILLIS;
-        if (connection.lastWriteTimeMillis() < longAgo && (heldBack || connection.lastReadTimeMillis() > longAgo)) {
+        if (connection.lastWriteTimeMillis() < longAgo
+                && (heldBack || connection.lastReadTimeMillis() > longAgo)
+                && READ_FRAGMENTS.contains(connection.getConnectionType())) {
             connection.write(firstFragment());
         }
     }

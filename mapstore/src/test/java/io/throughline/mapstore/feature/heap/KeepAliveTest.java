@@ -1,13 +1,21 @@
 package io.throughline.mapstore.feature.heap;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.MapTryRemoveCodec;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent;
+import com.hazelcast.internal.nio.ConnectionType;
 import com.hazelcast.map.IMap;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
+import io.throughline.mapstore.hazelcast.speedup.BurstClient;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +27,36 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedShards.class)
 @Tag("slow")
 class KeepAliveTest {
+
+    @Test
+    void a_go_client_gets_no_fragment_where_a_python_client_gets_one(GridDatabase database) throws IOException {
+        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 1);
+                BurstClient go = connect(grid.member(0), ConnectionType.GO_CLIENT);
+                BurstClient python = connect(grid.member(0), ConnectionType.PYTHON_CLIENT)) {
+            grid.kv().lock("key");
+
+            await().pollDelay(Duration.ofSeconds(2))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(() -> {
+                        var beside = Partitions.inBackground(() -> waitForLock(go, grid.member(0)));
+                        waitForLock(python, grid.member(0));
+                        beside.get();
+                        return python.fragments() > 0;
+                    });
+
+            assertThat(go.fragments()).isZero();
+        }
+    }
+
+    private static BurstClient connect(HazelcastInstance member, String type) throws IOException {
+        return new BurstClient(member, member.getConfig().getClusterName(), type);
+    }
+
+    private static List<ClientMessage> waitForLock(BurstClient client, HazelcastInstance member) throws IOException {
+        return client.ask(List.of(
+                MapTryRemoveCodec.encodeRequest("kv", Partitions.engine(member).toData("key"), 1, 3_000)
+                        .setPartitionId(Partitions.of(member, "key"))));
+    }
 
     @Test
     void a_client_whose_calls_all_wait_keeps_its_connection(GridDatabase database) throws InterruptedException {

@@ -5,6 +5,7 @@ import com.hazelcast.client.impl.protocol.ClientMessageReader;
 import com.hazelcast.client.impl.protocol.ClientMessageWriter;
 import com.hazelcast.client.impl.protocol.codec.ClientAuthenticationCodec;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.nio.ConnectionType;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
@@ -14,31 +15,26 @@ import java.util.List;
 import java.util.UUID;
 
 /** A connection to one member that sends several requests with one write. A stock client does that only by chance. */
-final class BurstClient implements AutoCloseable {
+public final class BurstClient implements AutoCloseable {
 
     private final Socket socket = new Socket();
     private final ByteBuffer received = ByteBuffer.allocate(1 << 16).limit(0);
+    private int fragments;
 
     BurstClient(HazelcastInstance member, String cluster) throws IOException {
+        this(member, cluster, ConnectionType.JAVA_CLIENT);
+    }
+
+    public BurstClient(HazelcastInstance member, String cluster, String type) throws IOException {
         socket.connect(member.getCluster().getLocalMember().getSocketAddress());
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write("CP2".getBytes(StandardCharsets.US_ASCII));
         ask(List.of(ClientAuthenticationCodec.encodeRequest(
-                cluster,
-                null,
-                null,
-                UUID.randomUUID(),
-                "JVM",
-                (byte) 1,
-                "5.7.0",
-                "burst",
-                List.of(),
-                (byte) 0,
-                false)));
+                cluster, null, null, UUID.randomUUID(), type, (byte) 1, "5.7.0", "burst", List.of(), (byte) 0, false)));
     }
 
     /** Returns the answers in the order of the requests. */
-    List<ClientMessage> ask(List<ClientMessage> requests) throws IOException {
+    public List<ClientMessage> ask(List<ClientMessage> requests) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(
                 requests.stream().mapToInt(ClientMessage::getFrameLength).sum());
         for (int call = 0; call < requests.size(); call++) {
@@ -65,7 +61,12 @@ final class BurstClient implements AutoCloseable {
         }
         ClientMessage message = reader.getClientMessage();
         boolean keepAlive = !ClientMessage.isFlagSet(message.getHeaderFlags(), ClientMessage.UNFRAGMENTED_MESSAGE);
+        fragments += keepAlive ? 1 : 0;
         return keepAlive ? next() : message;
+    }
+
+    public int fragments() {
+        return fragments;
     }
 
     @Override
