@@ -33,7 +33,7 @@ public enum Patch {
     MEMBER_CONNECTIONS(
             Kind.CORRECTION,
             LackedBy.BOTH,
-            "Connects to a paused member without occupying an I/O thread.",
+            "Connects to a paused member without occupying an I/O thread, and remembers the master after a slow join.",
             "A paused member can silence healthy members, which are then dropped. Enable advanced-network, which "
                     + "makes this patch unnecessary."),
     MIGRATION_BACKUPS(

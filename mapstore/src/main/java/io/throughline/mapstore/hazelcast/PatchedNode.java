@@ -24,6 +24,7 @@ import com.hazelcast.internal.server.tcp.PacketDecoder;
 import com.hazelcast.spi.properties.ClusterProperty;
 import io.throughline.mapstore.PatchStatus.State;
 import io.throughline.mapstore.config.Patch;
+import io.throughline.mapstore.hazelcast.correction.cluster.ForgottenMaster;
 import io.throughline.mapstore.hazelcast.correction.cluster.HeldBackups;
 import io.throughline.mapstore.hazelcast.hook.BackupHooks;
 import io.throughline.mapstore.hazelcast.hook.DurableSchemas;
@@ -52,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  * member then loses an output thread, and they stop hearing each other. With {@code advanced-network} Hazelcast uses handlers that wait
  * properly, and this class uses them for every connection to another member.
  *
- * <p>The others are {@link MemberLease}, {@link HeldBackups}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
+ * <p>The others are {@link MemberLease}, {@link ForgottenMaster},
+ * {@link HeldBackups}, {@link BackupHooks}, {@link WriteCoalescer}, {@link BackupAcks}, {@link DurableSchemas} and {@link PromptMigrations}. Immutable.
  */
 public final class PatchedNode extends DefaultNodeContext {
 
@@ -143,6 +145,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
         @Override
         public void afterStart() {
+            ForgottenMaster.restore(node);
             joinAttempts.end();
             super.afterStart();
         }

@@ -1,0 +1,35 @@
+package io.throughline.mapstore.hazelcast.correction.cluster;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.instance.impl.Node;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
+import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives a new member its master back. {@code TcpIpJoiner} (5.7.0) forgets the master after {@code connection-timeout-seconds}. If the join
+ * succeeds at that moment, {@code setMasterAddressToJoin} warns that it cannot do that, and does it anyway. The member then refuses every
+ * migration, until the others drop it about a minute later. Stateless.
+ */
+public final class ForgottenMaster {
+
+    private static final Logger log = LoggerFactory.getLogger(ForgottenMaster.class);
+
+    private ForgottenMaster() {}
+
+    /** To be called when the joiner has returned. The master is the oldest member. */
+    public static void restore(Node node) {
+        ClusterServiceImpl cluster = node.getClusterService();
+        if (!node.isRunning() || !cluster.isJoined() || cluster.getMasterAddress() != null) {
+            return;
+        }
+        Address oldest = cluster.getMembers().iterator().next().getAddress();
+        try {
+            PrivateFields.handle(ClusterServiceImpl.class, "masterAddress", Address.class)
+                    .compareAndSet(cluster, (Address) null, oldest);
+        } catch (ReflectiveOperationException unknown) {
+            log.warn("This member has forgotten its master and can get no partitions. Restart it.", unknown);
+        }
+    }
+}
