@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.impl.AbstractJoiner;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
@@ -31,6 +32,12 @@ public final class NodeHooks {
     public static void replaceSplitBrainProtection(NodeEngineImpl engine, SplitBrainProtectionServiceImpl replacement)
             throws ReflectiveOperationException {
         PrivateFields.set(NodeEngineImpl.class, "splitBrainProtectionService", engine, replacement);
+    }
+
+    public static void setMasterIfAbsent(ClusterServiceImpl cluster, Address master)
+            throws ReflectiveOperationException {
+        PrivateFields.handle(ClusterServiceImpl.class, "masterAddress", Address.class)
+                .compareAndSet(cluster, (Address) null, master);
     }
 
     /** Replaces the addresses that the joiner skips when it searches for other clusters. */

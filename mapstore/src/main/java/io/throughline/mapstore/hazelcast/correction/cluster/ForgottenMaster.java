@@ -3,7 +3,7 @@ package io.throughline.mapstore.hazelcast.correction.cluster;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
-import io.throughline.mapstore.hazelcast.hook.PrivateFields;
+import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +26,7 @@ public final class ForgottenMaster {
         }
         Address oldest = cluster.getMembers().iterator().next().getAddress();
         try {
-            PrivateFields.handle(ClusterServiceImpl.class, "masterAddress", Address.class)
-                    .compareAndSet(cluster, (Address) null, oldest);
+            NodeHooks.setMasterIfAbsent(cluster, oldest);
         } catch (ReflectiveOperationException unknown) {
             log.warn("This member has forgotten its master and can get no partitions. Restart it.", unknown);
         }
