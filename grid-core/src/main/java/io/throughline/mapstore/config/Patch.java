@@ -35,7 +35,7 @@ public enum Patch {
             LackedBy.BOTH,
             "Connects to a paused member without occupying an I/O thread, and remembers the master after a slow join.",
             "A paused member can silence healthy members, which are then dropped. Enable advanced-network, which "
-                    + "makes this patch unnecessary."),
+                    + "prevents that. A slow join can also stop migrations for a minute."),
     MIGRATION_BACKUPS(
             Kind.CORRECTION,
             LackedBy.BOTH,
