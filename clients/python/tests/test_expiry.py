@@ -11,20 +11,24 @@ from shards import Shards
 
 
 def test_after_the_ttl_a_get_refills_from_the_shard(kv: BlockingMap, key: str, shards: Shards, counts: Counts):
-    sent = time.monotonic()
-    kv.set(key, "put")
-    written = time.monotonic()
-    shards.overwrite("kv", key, "changed by SQL")
+    def set_and_read_until_expired() -> None:
+        sent = time.monotonic()
+        kv.set(key, "put")
+        written = time.monotonic()
+        assert kv.get(key) == "put"
+        shards.overwrite("kv", key, "changed by SQL")
+        # Hazelcast keeps time in whole seconds, from some moment within the set.
+        await_gone(kv, key, end=written + TTL_SECONDS + 2)
+        assert sent + TTL_SECONDS - 1 <= time.monotonic()
 
-    assert counts.during(lambda: kv.get(key)) == ("put", Traffic(stores=0, loads=0)), "memory served it"
-    # Hazelcast keeps time in whole seconds, from some moment within the set.
-    await_gone(kv, key, end=written + TTL_SECONDS + 2)
-    assert sent + TTL_SECONDS - 1 <= time.monotonic()
+    def read_twice() -> None:
+        assert [kv.get(key), kv.get(key)] == ["changed by SQL"] * 2
+        assert kv.get_entry_view(key).ttl == TTL_SECONDS * 1000, "what was refilled expires as well"
+
+    # Reading the members' metrics can take seconds, so none of that falls into an entry's time to live.
+    assert counts.during(set_and_read_until_expired) == (None, Traffic(stores=1, loads=0)), "memory served it"
     assert len(shards.rows("kv", key)) == 1
-
-    assert counts.during(lambda: kv.get(key)) == ("changed by SQL", Traffic(stores=0, loads=1)), "the shard served it"
-    assert counts.during(lambda: kv.get(key)) == ("changed by SQL", Traffic(stores=0, loads=0)), "memory again"
-    assert kv.get_entry_view(key).ttl == TTL_SECONDS * 1000, "what was refilled expires as well"
+    assert counts.during(read_twice) == (None, Traffic(stores=0, loads=1)), "the shard served it once"
 
 
 def test_an_entry_s_own_ttl_ends_its_time_in_memory_and_not_its_row(kv: BlockingMap, key: str, shards: Shards):
@@ -48,9 +52,10 @@ def test_a_ttl_of_0_is_the_map_s_own(kv: BlockingMap, key: str):
 
 def test_put_transient_is_forgotten_with_its_ttl(kv: BlockingMap, key: str, shards: Shards):
     kv.set(key, "kept")
-    kv.put_transient(key, "forgotten", ttl=4)  # one second ends with the current one, which may be at once
+    kv.put_transient(key, "forgotten", ttl=3600)
     assert kv.get(key) == "forgotten"
     shards.assert_row("kv", key, "kept")
+    kv.put_transient(key, "forgotten", ttl=1)
     await_gone(kv, key)
     assert kv.get(key) == "kept"
 

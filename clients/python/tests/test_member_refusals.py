@@ -67,7 +67,7 @@ def put(fallbacks: Fallbacks, route: Route, error: Exception) -> ServedBy:
     member = Member(error)
     write = DirectWrite(Kind.PUT, route.operation, fallbacks.settings.maps["kv"], "v", None, 1000)
     queues = WriteQueues(fallbacks.placement, write.map, member)
-    return ResilientPut(route, write, member, member, fallbacks.timeouts, queues).start("v", Turn()).result(10)
+    return ResilientPut(route, write, member, member, fallbacks.timeouts, queues).start("v", Turn()).result(PATIENCE)
 
 
 def refusal(code: str) -> HazelcastError:

@@ -25,7 +25,7 @@ def registry() -> CollectorRegistry:
 def resilient(grid: GridUnderTest, registry: CollectorRegistry, tmp_path: Path) -> Iterator[throughline.ResilientGrid]:
     # On a busy machine the cache may need longer than the default, and the shard is counted instead.
     patient = tmp_path / "throughline.yaml"
-    patient.write_text(changed_settings(grid, fallback={"cache-timeout": "10s"}), encoding="utf-8")
+    patient.write_text(changed_settings(grid, fallback={"cache-timeout": "30s"}), encoding="utf-8")
     with throughline.connect(patient, grid.members, registry=registry) as resilient:
         yield resilient
 

@@ -18,6 +18,7 @@ from hazelcast.config import InMemoryFormat, NearCacheConfig
 from hazelcast.core import HazelcastJsonValue
 from hazelcast.future import Future
 from hazelcast.proxy.map import BlockingMap, Map
+from patience import PATIENCE
 from test_compact import Customer, CustomerSerializer
 from throughline import (
     Reading,
@@ -155,7 +156,7 @@ def gets(monkeypatch: pytest.MonkeyPatch) -> Gets:
 
 
 def eventually(condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + 20
+    deadline = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < deadline, "it never happened"
         time.sleep(0.005)

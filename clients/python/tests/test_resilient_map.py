@@ -211,7 +211,7 @@ def test_the_refusal_of_a_member_is_an_error_of_the_same_family(
     map = open_resilient(
         maps={"kv": {"value-format": "text", "max-value-bytes": 2 << 20}},
         # Else a machine that is busy for a moment has the shard asked, which knows no limit.
-        fallback={"cache-timeout": "5s"},
+        fallback={"cache-timeout": "30s"},
     ).map("kv")
     kv.set(key, "earlier")
     with pytest.raises(throughline.RefusedError) as refused:
@@ -226,8 +226,8 @@ def test_a_map_that_the_settings_do_not_name_is_refused(resilient: throughline.R
         resilient.map("nope")
 
 
-def test_a_key_that_the_shard_decided_is_read_from_it(resilient: throughline.ResilientGrid, key: str, shards: Shards):
-    map = resilient.map("kv")
+def test_a_key_that_the_shard_decided_is_read_from_it(open_resilient: Open, key: str, shards: Shards):
+    map = open_resilient(fallback={"overlay": "1h"}).map("kv")
     map.remove(key)
     map.put_if_absent(key, "one")
     assert map.get(key) == Reading("one", ServedBy.SHARD)

@@ -90,7 +90,7 @@ def test_clear_deletes_the_rows_of_what_is_in_memory_and_no_others(
     cold = fresh_key()
     kv.set(cold, "stays")
     kv.evict_all()
-    kv.set(key, "goes")
+    kv.set(key, "goes", ttl=3600)
     kv.clear()
     shards.assert_no_row("kv", key)
     shards.assert_row("kv", cold, "stays")
@@ -99,7 +99,7 @@ def test_clear_deletes_the_rows_of_what_is_in_memory_and_no_others(
 
 def test_size_and_values_count_what_is_in_memory(kv: BlockingMap, key: str):
     kv.clear()
-    kv.set(key, "v")
+    kv.set(key, "v", ttl=3600)
     assert (kv.size(), kv.is_empty(), kv.values(), kv.key_set(), kv.contains_value("v")) == (1, False, ["v"], [key], True)
     kv.evict(key)
     assert (kv.size(), kv.is_empty(), kv.values(), kv.key_set(), kv.contains_value("v")) == (0, True, [], [], False)
@@ -107,14 +107,14 @@ def test_size_and_values_count_what_is_in_memory(kv: BlockingMap, key: str):
 
 
 def test_set_ttl_leaves_the_row_as_it_is(kv: BlockingMap, key: str, shards: Shards):
-    kv.set(key, "cached")
+    kv.set(key, "cached", ttl=3600)
     shards.overwrite("kv", key, "changed by SQL")
     assert kv.set_ttl(key, 3)
     shards.assert_row("kv", key, "changed by SQL")
 
 
 def test_evict_drops_the_cached_value_alone(kv: BlockingMap, key: str, shards: Shards):
-    kv.set(key, "cached")
+    kv.set(key, "cached", ttl=3600)
     shards.overwrite("kv", key, "changed by SQL")
     assert kv.get(key) == "cached"
     assert kv.evict(key)

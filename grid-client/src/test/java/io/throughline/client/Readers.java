@@ -4,7 +4,6 @@ import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.map.IMap;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -27,9 +26,6 @@ final class Readers implements AutoCloseable {
 
     private static final long BETWEEN_MICROS = 5_000;
     private static final int MOST_IN_FLIGHT = 2_000;
-
-    /** Hazelcast's client retries a read for 120 s, and a member waits as long for another one that does not answer. */
-    private static final Duration LONGEST_READ = Duration.ofSeconds(150);
 
     private final Function<String, CompletionStage<Reading<String>>> read;
     private final Writers writers;
@@ -85,7 +81,8 @@ final class Readers implements AutoCloseable {
     /** Starts no more, and returns when what is under way has ended. A read may fail, but it must end, and with a number. */
     void stop() {
         clock.shutdown();
-        await().atMost(LONGEST_READ).untilAsserted(() -> {
+        // Hazelcast's client retries a read for 120 s, so this needs more patience than that.
+        await().untilAsserted(() -> {
             assertThat(clock.isTerminated()).isTrue();
             assertThat(keysInFlight.values())
                     .as("keys whose reads have not ended")

@@ -1,5 +1,6 @@
 package io.throughline.member;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,12 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedGrid.Once.class)
 class HealthTest {
 
-    private static final Duration AT_ONCE = Duration.ofSeconds(2);
-
     private final HttpClient http = HttpClient.newHttpClient();
     private final ObjectMapper json = new ObjectMapper();
     private final SharedGrid grid;
-    private Duration timeout = Duration.ofSeconds(30);
 
     HealthTest(SharedGrid grid) {
         this.grid = grid;
@@ -59,14 +57,18 @@ class HealthTest {
     @Test
     void a_shard_that_hangs_makes_members_unready_and_health_says_so_at_once() throws Exception {
         Node primary = grid.shards().shard("shard-2").primary();
-        get("/health/ready"); // The first request loads classes on both sides.
-        timeout = AT_ONCE;
         grid.shards().pause(primary);
         try {
             await().untilAsserted(() -> {
+                long sent = System.nanoTime();
                 HttpResponse<String> answer = get("/health/ready");
+                Duration took = Duration.ofNanos(System.nanoTime() - sent);
                 assertThat(answer.statusCode()).isEqualTo(503);
                 assertThat(json.readTree(answer.body()).path("reason").asText()).startsWith("shard");
+                assertThat(json.readTree(answer.body()).path("checks").findParents("ageMillis"))
+                        .as("the finding is older than the request, so the request did not wait for it")
+                        .anyMatch(finding -> finding.path("name").asText().startsWith("shard")
+                                && finding.path("ageMillis").asLong() > took.toMillis());
             });
             assertThat(get("/health/live").statusCode()).isEqualTo(200);
         } finally {
@@ -96,6 +98,6 @@ class HealthTest {
 
     private HttpResponse<String> get(MemberProcess member, String path) throws IOException, InterruptedException {
         URI uri = member.healthUrl().resolve(path);
-        return http.send(HttpRequest.newBuilder(uri).timeout(timeout).build(), BodyHandlers.ofString());
+        return http.send(HttpRequest.newBuilder(uri).timeout(PATIENCE).build(), BodyHandlers.ofString());
     }
 }

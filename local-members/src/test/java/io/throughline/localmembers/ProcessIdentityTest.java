@@ -15,12 +15,15 @@ import org.junit.jupiter.api.Test;
 
 class ProcessIdentityTest {
 
+    /** This module does not depend on the one that has Patience. */
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("tests.patience", 180));
+
     private Process process;
     private ProcessIdentity identity;
 
     @BeforeEach
     void a_process_that_waits() throws IOException {
-        process = new ProcessBuilder("sleep", "60").start();
+        process = new ProcessBuilder("sleep", Long.toString(2 * PATIENCE.toSeconds())).start();
         identity = ProcessIdentity.of(process.toHandle());
     }
 
@@ -33,7 +36,7 @@ class ProcessIdentityTest {
     void it_ends_by_a_request() {
         identity.terminate();
 
-        assertThat(identity.awaitEnd(Duration.ofSeconds(5))).isTrue();
+        assertThat(identity.awaitEnd(PATIENCE)).isTrue();
         assertThat(identity.isAlive()).isFalse();
     }
 
@@ -61,14 +64,14 @@ class ProcessIdentityTest {
         assertThat(identity.isAlive()).isTrue();
 
         identity.resume();
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(Files.readString(stat)).contains(") S "));
     }
 
     @Test
     void signals_to_one_that_is_gone_do_nothing() {
         identity.kill();
-        assertThat(identity.awaitEnd(Duration.ofSeconds(5))).isTrue();
+        assertThat(identity.awaitEnd(PATIENCE)).isTrue();
 
         identity.kill();
         identity.terminate();

@@ -1,5 +1,6 @@
 package io.throughline.member.clients;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.EntryEvent;
@@ -25,8 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Entry events: one for each write that was stored, none for one that was refused. */
 @ExtendWith(SharedGrid.Once.class)
 class EventsTest {
-
-    private static final int SEEN_WITHIN_SECONDS = 20;
 
     private final SharedGrid grid;
     private final String key;
@@ -58,7 +57,7 @@ class EventsTest {
 
         void assertNext(EntryEventType type, @Nullable Object value, @Nullable Object oldValue)
                 throws InterruptedException {
-            assertThat(events.poll(SEEN_WITHIN_SECONDS, TimeUnit.SECONDS)).isEqualTo(new Event(type, value, oldValue));
+            assertThat(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(new Event(type, value, oldValue));
         }
 
         @Override

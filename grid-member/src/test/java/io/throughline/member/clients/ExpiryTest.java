@@ -75,10 +75,11 @@ class ExpiryTest {
     @Test
     void put_transient_is_forgotten_with_its_ttl() {
         kv.set(key, "kept");
-        kv.putTransient(key, "forgotten", 4, TimeUnit.SECONDS);
+        kv.putTransient(key, "forgotten", 1, TimeUnit.HOURS);
 
         assertThat(kv.get(key)).isEqualTo("forgotten");
         rows.assertRow("kv", key, "kept");
+        kv.putTransient(key, "forgotten", 1, TimeUnit.SECONDS);
         Memory.awaitGone(kv, key);
         assertThat(kv.get(key)).isEqualTo("kept");
     }

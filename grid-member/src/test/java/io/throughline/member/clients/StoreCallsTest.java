@@ -198,7 +198,7 @@ class StoreCallsTest {
         String warm = grid.freshKey();
         kv.set(cold, "stays");
         kv.evict(cold);
-        kv.set(warm, "goes");
+        kv.set(warm, "goes", 1, TimeUnit.HOURS);
 
         kv.clear();
 
@@ -212,7 +212,7 @@ class StoreCallsTest {
         String key = grid.freshKey();
         kv.clear();
 
-        kv.set(key, "v");
+        kv.set(key, "v", 1, TimeUnit.HOURS);
         assertThat(kv.size()).isEqualTo(1);
         assertThat(kv.containsValue("v")).isTrue();
         kv.evict(key);

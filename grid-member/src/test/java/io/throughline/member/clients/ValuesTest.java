@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -163,7 +164,7 @@ class ValuesTest {
         String ada = person(people, "Ada", 1815, "London");
         person(people, "Alan", 1912, "London");
         person(people, "Grace", 1906, "New York");
-        documents.putAll(people);
+        people.forEach((id, document) -> documents.set(id, document, 1, TimeUnit.HOURS));
 
         assertThat(names(Predicates.greaterThan("born", 1900))).containsExactlyInAnyOrder("Alan", "Grace");
         assertThat(names(Predicates.equal("at.city", "London"))).containsExactlyInAnyOrder("Ada", "Alan");
@@ -175,6 +176,7 @@ class ValuesTest {
                 .containsExactly("Alan");
         assertThat(documents.get(ada)).isEqualTo(people.get(ada));
         assertThat(names(Predicates.equal("at.city", "London"))).containsExactlyInAnyOrder("Ada", "Alan");
+        people.keySet().forEach(documents::evict);
     }
 
     private String person(Map<String, HazelcastJsonValue> people, String name, int born, String city) {

@@ -1,5 +1,6 @@
 package io.throughline.member.faults;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,12 +13,10 @@ import io.throughline.localmembers.MemberProcess;
 import io.throughline.member.SharedGrid;
 import io.throughline.member.process.ExitCode;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -65,8 +64,7 @@ class StalledMemberTest {
             }
             IMap<String, String> throughTheWoken = onlyTheWoken.getMap("kv");
             owner.pause();
-            await().atMost(Duration.ofSeconds(40))
-                    .until(() -> late.getCluster().getMembers().size() == 2);
+            await().until(() -> late.getCluster().getMembers().size() == 2);
             IMap<String, String> after = late.getMap("kv");
             for (String written : List.of(key, alsoItsOwn)) {
                 await().ignoreExceptions().untilAsserted(() -> after.set(written, "newest"));
@@ -78,7 +76,7 @@ class StalledMemberTest {
             }
             owner.resume();
             reads.forEach(StalledMemberTest::assertRefusedOrRight);
-            assertThat(owner.exitCode().get(30, TimeUnit.SECONDS)).isEqualTo(ExitCode.FENCED.status());
+            assertThat(resultOf(owner.exitCode())).isEqualTo(ExitCode.FENCED.status());
             assertThat(grid.members().stream().filter(MemberProcess::isAlive)).hasSize(2);
             assertThat(Files.readString(owner.log()))
                     .contains("grid-member: fenced: this member was silent or cut off");
@@ -132,7 +130,7 @@ class StalledMemberTest {
     private ClientConfig only(MemberProcess member) {
         ClientConfig config = grid.clientConfigOf(member);
         config.getConnectionStrategyConfig().getConnectionRetryConfig().setClusterConnectTimeoutMillis(2_000);
-        config.setProperty("hazelcast.client.heartbeat.timeout", "60000"); // longer than the stall
+        config.setProperty("hazelcast.client.heartbeat.timeout", Long.toString(BEYOND_PATIENCE.toMillis()));
         return config;
     }
 }

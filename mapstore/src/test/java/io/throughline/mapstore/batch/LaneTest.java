@@ -1,5 +1,6 @@
 package io.throughline.mapstore.batch;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -91,7 +92,7 @@ class LaneTest {
     }
 
     private PendingWrite offer(String key) {
-        PendingWrite write = put(key, Duration.ofSeconds(10));
+        PendingWrite write = put(key, PATIENCE);
         assertThat(lane.offer(write)).isTrue();
         return write;
     }

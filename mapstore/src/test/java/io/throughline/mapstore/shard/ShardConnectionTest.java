@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -9,7 +10,6 @@ import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class ShardConnectionTest {
                         .primaryOf(config.shards().get(0)),
                 1,
                 1,
-                Duration.ofSeconds(5),
+                PATIENCE,
                 new SimpleMeterRegistry());
     }
 

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +16,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.time.Duration;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +45,7 @@ class ShardProbeTest {
                         .primaryOf(config.shards().get(0)),
                 1,
                 1,
-                Duration.ofSeconds(5),
+                PATIENCE,
                 new SimpleMeterRegistry());
     }
 

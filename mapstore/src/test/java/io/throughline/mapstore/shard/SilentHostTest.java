@@ -43,8 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Hosts that answer no SYN (silent), and hosts whose kernel accepts a connection that nobody answers (frozen). Most tests wait a minute
- * for a host and allow half of that, so they fail if any host waits for another.
+ * Hosts that answer no SYN (silent), and hosts whose kernel accepts a connection that nobody answers (frozen). Most tests give a host
+ * more time than they wait themselves, so they fail if any host waits for another.
  */
 @ExtendWith(SharedShards.class)
 @Tag("slow")
@@ -93,12 +93,12 @@ class SilentHostTest {
             value = Tls.class,
             names = {"DISABLE", "PREFER"})
     void a_promoted_standby_is_found_while_other_hosts_are_still_awaited(Tls tls) throws SQLException {
-        CompletableFuture<Connection> search = connectLater(primary(MINUTE, tls, silent, frozen, successor));
-        await().atMost(HALF_A_MINUTE).until(() -> logins.get() >= 2);
+        CompletableFuture<Connection> search = connectLater(primary(BEYOND_PATIENCE, tls, silent, frozen, successor));
+        await().until(() -> logins.get() >= 2);
 
         promote();
 
-        assertThat(search).succeedsWithin(HALF_A_MINUTE);
+        assertThat(search).succeedsWithin(PATIENCE);
         search.join().close();
     }
 
@@ -107,9 +107,9 @@ class SilentHostTest {
         HostAndPort primary = loopback(primaryNode().port());
 
         CompletableFuture<Connection> search =
-                connectLater(primary(MINUTE, Tls.PREFER, successor, frozen, silent, primary));
+                connectLater(primary(BEYOND_PATIENCE, Tls.PREFER, successor, frozen, silent, primary));
 
-        assertThat(search).succeedsWithin(HALF_A_MINUTE);
+        assertThat(search).succeedsWithin(PATIENCE);
         search.join().close();
     }
 
@@ -166,8 +166,8 @@ class SilentHostTest {
     @Test
     void a_pool_sees_no_failed_attempt_during_a_failover_and_still_names_the_reason() throws SQLException {
         MeterRegistry meters = new SimpleMeterRegistry();
-        try (ShardPool pool = new ShardPool("shard-1", primary(MINUTE, Tls.DISABLE, successor), 1, 1, SECOND, meters)) {
-            await().atMost(HALF_A_MINUTE).until(() -> logins.get() >= 4);
+        try (ShardPool pool = new ShardPool("shard-1", primary(BEYOND_PATIENCE, Tls.DISABLE, successor), 1, 1, SECOND, meters)) {
+            await().until(() -> logins.get() >= 4);
             assertThatThrownBy(pool::connect).cause().hasMessageContaining(successor + " is a standby");
             assertThat(meters.get("hikaricp.connections.creation").timer().count())
                     .isZero();
@@ -182,7 +182,7 @@ class SilentHostTest {
     void a_pool_that_is_closed_stops_looking_for_a_primary() {
         ShardPool pool = new ShardPool(
                 "never-promoted",
-                primary(MINUTE, Tls.DISABLE, silent, successor),
+                primary(BEYOND_PATIENCE, Tls.DISABLE, silent, frozen, successor),
                 1,
                 1,
                 SECOND,
@@ -191,8 +191,7 @@ class SilentHostTest {
 
         pool.close();
 
-        await().atMost(HALF_A_MINUTE)
-                .until(() -> Thread.getAllStackTraces().keySet().stream()
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(thread -> thread.getName().startsWith("never-promoted")));
     }
 

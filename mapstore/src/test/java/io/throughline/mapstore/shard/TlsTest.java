@@ -1,5 +1,6 @@
 package io.throughline.mapstore.shard;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -193,14 +193,14 @@ class TlsTest {
                 connections.primaryOf(config.shards().get(0)),
                 1,
                 1,
-                Duration.ofSeconds(5),
+                PATIENCE,
                 new SimpleMeterRegistry())) {
             ShardConnection connection = pool.connect();
             shards.pause(primary);
             CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(() -> writeMuch(connection), THREAD);
             assertThatThrownBy(() -> write.get(2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
             connection.abort(THREAD);
-            assertThat(write).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(false);
+            assertThat(write).succeedsWithin(PATIENCE).isEqualTo(false);
             connection.close();
         } finally {
             shards.resume(primary);

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,7 +92,7 @@ class OnItsWayAgainTest {
         ShardConnections connections = new ShardConnections(
                 config.database().name(), config.database().credentials(), config.connections(), "test");
         primary = connections.primaryOf(config.shards().get(0));
-        pool = new ShardPool("shard-1", primary, 1, 4, Duration.ofSeconds(2), meters);
+        pool = new ShardPool("shard-1", primary, 1, 4, PATIENCE, meters);
         lanes = new ShardLanes(
                 pool,
                 new Standbys(config.shards().get(0), connections, 0),

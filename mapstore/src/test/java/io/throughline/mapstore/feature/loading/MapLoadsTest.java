@@ -1,5 +1,6 @@
 package io.throughline.mapstore.feature.loading;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -155,7 +156,7 @@ class MapLoadsTest {
     void what_was_written_last_comes_first_and_no_more_than_there_is_room_for() {
         everywhere("UPDATE kv.entries SET written_at = written_at - interval '1 day' WHERE key !~ '7$'");
         kv.evictAll();
-        withLoads(Duration.ofSeconds(15), loads -> {
+        withLoads(BEYOND_PATIENCE, loads -> {
             loads.loadAtStart("kv", InitialLoad.RECENT);
             await().until(() -> loads.progress().get(0).ended());
         });

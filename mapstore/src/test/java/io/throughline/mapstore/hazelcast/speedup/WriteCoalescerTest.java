@@ -1,6 +1,7 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
 import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.client.HazelcastClient;
@@ -25,7 +26,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -126,7 +126,7 @@ class WriteCoalescerTest {
                 assertThat(bytesToClient()).isGreaterThan(written);
 
                 for (var answer : answers) {
-                    assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo("v");
+                    assertThat(resultOf(answer)).isEqualTo("v");
                 }
             }
         });
