@@ -31,10 +31,11 @@ def test_members_serve_every_value(open_resilient, kv, key):
     assert map.get(key) == Reading("two", ServedBy.CACHE)
 
 
-def test_direct_puts_go_through_the_members(open_resilient, shards):
+def test_direct_puts_and_gets_go_through_the_members(open_resilient, shards):
     entries = {fresh_key(): "seen" for _ in range(10)}
     assert open_resilient().map("kv").put_all_direct(entries) == dict.fromkeys(entries, ServedBy.CACHE)
     assert {key: value for key, (_, _, value) in shards.values("kv", entries).items()} == entries
+    assert open_resilient().map("kv").get_all_direct(entries) == dict.fromkeys(entries, Reading("seen", ServedBy.CACHE))
 
 
 def test_a_put_that_no_member_takes_is_refused_and_never_stored(open_resilient, kv, shards, key):

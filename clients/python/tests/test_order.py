@@ -34,7 +34,8 @@ def test_calls_of_every_kind_act_as_if_each_had_been_awaited(resilient: throughl
 
     async def calls() -> None:
         writes = [call(*chance.sample(list(model), 2), str(number)) for number in range(150)]
-        readings = (await asyncio.gather(*writes, *map(kv.get, model)))[len(writes) :]
+        direct, *readings = (await asyncio.gather(*writes, kv.get_all_direct(model), *map(kv.get, model)))[len(writes) :]
+        assert {key: reading.value for key, reading in direct.items()} == model
         assert [reading.value for reading in readings] == list(model.values())
 
     asyncio.run(calls())

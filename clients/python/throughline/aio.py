@@ -56,6 +56,9 @@ class AsyncResilientMap(Generic[V]):
     async def get_all(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
         return await self._call("get", partial(self._operations.get_all, list(keys), aside=True))
 
+    async def get_all_direct(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
+        return await self._call("get", partial(self._operations.get_all_direct, list(keys), aside=True))
+
     async def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
         if self._admission.is_full:
             return await self._refuse_each("put", entries)

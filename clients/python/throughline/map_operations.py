@@ -105,7 +105,10 @@ class MapOperations(Generic[V]):
         return self._calls.writing(entries, Kind.PUT, _on_thread(aside, send))
 
     def get_all(self, keys: Sequence[K], aside: bool = False) -> "Future[Dict[K, Reading[V]]]":
-        return self._calls.reading(_on_thread(aside, partial(self._get_all, keys)))
+        return self._calls.reading(_on_thread(aside, partial(self._get_all, keys, False)))
+
+    def get_all_direct(self, keys: Sequence[K], aside: bool = False) -> "Future[Dict[K, Reading[V]]]":
+        return self._calls.reading(_on_thread(aside, partial(self._get_all, keys, True)))
 
     def get_each(self, keys: Sequence[K], aside: bool = False) -> "Future[Dict[K, Outcome[Reading[V]]]]":
         return self._calls.reading(_on_thread(aside, partial(self._get_each, keys)))
@@ -143,8 +146,8 @@ class MapOperations(Generic[V]):
         return side_by_side({key: call() for key, call in calls.items()}, pace, end)
 
     @registering_schemas
-    def _get_all(self, keys: Sequence[K], caller: Hashable) -> "Future[Dict[K, Reading[V]]]":
-        calls = self._by_key(keys, partial(self._get_call, caller))
+    def _get_all(self, keys: Sequence[K], direct: bool, caller: Hashable) -> "Future[Dict[K, Reading[V]]]":
+        calls = self._by_key(keys, partial(self._get_call, caller, direct=direct))
         return side_by_side(calls, self.fallbacks.pace, answers)
 
     @registering_schemas
@@ -189,15 +192,15 @@ class MapOperations(Generic[V]):
         decision = ResilientDecision(route, write, self._overlay, self._invalidations, self.fallbacks.timeouts, self._stored, Decision)
         return self._members.decide(decision.start(turn), route, write)
 
-    def _get(self, key: object, caller: Hashable) -> "Future[Reading[V]]":
+    def _get(self, key: object, caller: Hashable, direct: bool = False) -> "Future[Reading[V]]":
         route = self._route(Verb.LOAD, key)
         get: ResilientGet[V] = ResilientGet(route, self.settings, self._cache, self._overlay, self.fallbacks.timeouts, self._stored)
-        return self._members.get(self._calls.read(caller, route.operation.key, get.start), route)
+        return self._members.get(self._calls.read(caller, route.operation.key, get.start_directly if direct else get.start), route)
 
     _get_of_many = timed(_get, "get")
 
-    def _get_call(self, caller: Hashable, key: object) -> Call[Reading[V]]:
-        return Call(self._route(Verb.LOAD, key).operation, partial(self._get_of_many, key, caller))
+    def _get_call(self, caller: Hashable, key: object, direct: bool = False) -> Call[Reading[V]]:
+        return Call(self._route(Verb.LOAD, key).operation, partial(self._get_of_many, key, caller, direct))
 
     def _route(self, verb: Verb, key: object) -> Route:
         try:

@@ -55,6 +55,10 @@ class ResilientGet(Running[Reading[V]], Generic[V]):
             CacheTry(self).start(self._ask_the_cache, self._timeouts)
         return self.result
 
+    def start_directly(self) -> "Future[Reading[V]]":
+        self._from_the_shard(cache_asked=False)
+        return self.result
+
     def _ask_the_cache(self) -> "CacheFuture[Any]":
         token = self._overlay.owed_evict(self._key)
         if token is None:

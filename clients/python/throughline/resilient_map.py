@@ -71,6 +71,13 @@ class ResilientMap(Generic[V]):
         """A reading for each key, of None where it is absent."""
         return self._in_order().get_all(list(keys)).result()
 
+    def get_all_direct(self, keys: Iterable[K]) -> Dict[K, Reading[V]]:
+        """As get_all, but straight from the shards. It does not wait for a transaction's lock.
+
+        On a map with interceptors, the values come from the members.
+        """
+        return self._in_order().get_all_direct(list(keys)).result()
+
     def put_each(self, entries: Mapping[K, V]) -> Dict[K, Outcome[ServedBy]]:
         """As put_all, and tells for each key what became of it.
 

@@ -114,6 +114,10 @@ final class Fallbacks implements AutoCloseable {
         return closed;
     }
 
+    int keysInOneQuery() {
+        return shards.config().read().batchLimit();
+    }
+
     FallbackConfig config() {
         return config;
     }

@@ -212,6 +212,21 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
     }
 
     /**
+     * As {@link #getAll}, but reads straight from the shards, which is faster for keys that the members do not have in
+     * memory. It does not wait for a transaction's lock. As after a fallback, this client then reads
+     * these keys from their shards for {@code fallback.overlay}. On a map with interceptors, the values come from the members.
+     * A plain map gains nothing, because its members must hear of each read, for max-idle.
+     */
+    public Map<K, Reading<V>> getAllDirect(Collection<K> keys) {
+        return join(startGetAllDirect(keys));
+    }
+
+    /** As {@link #getAllDirect}. */
+    public CompletionStage<Map<K, Reading<V>>> getAllDirectAsync(Collection<K> keys) {
+        return staged(() -> startGetAllDirect(keys));
+    }
+
+    /**
      * As {@link #putAll}, and tells for each key what became of it. One that can't be a row's is refused, and the others are written;
      * a null is a {@link NullPointerException}, before anything is sent.
      *
@@ -437,6 +452,22 @@ public sealed class ResilientKeyedMap<K, V> permits ResilientMap {
         ManyReads<K, V> reads = new ManyReads<>(map.getName(), reader, objects, fallbacks, this::started);
         keys.forEach(key -> add(reads, key));
         return all(reads.start());
+    }
+
+    private CompletableFuture<Map<K, Reading<V>>> startGetAllDirect(Collection<K> keys) {
+        ManyDirectReads<V> reads = new ManyDirectReads<>(map.getName(), fallbacks);
+        Map<K, CompletableFuture<Reading<V>>> started = new LinkedHashMap<>();
+        for (K key : keys) {
+            if (!started.containsKey(key)) {
+                DirectRead row = rows().read(objects.key(key));
+                ResilientRead<V> read = new ResilientRead<>(map.getName(), cache, row, objects, fallbacks);
+                CompletableFuture<Reading<V>> outcome = members.get(read.result(), row);
+                reads.add(read, outcome);
+                started.put(key, measured(Operation.GET, outcome, Reading::servedBy));
+            }
+        }
+        reads.start();
+        return all(started);
     }
 
     private CompletableFuture<Map<K, Outcome<Reading<V>>>> startGetEach(Collection<K> keys) {

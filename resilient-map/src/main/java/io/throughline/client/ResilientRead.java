@@ -7,6 +7,7 @@ import io.throughline.client.direct.Sending;
 import io.throughline.mapstore.ErrorCode;
 import io.throughline.mapstore.hazelcast.access.CacheReader;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -55,6 +56,27 @@ final class ResilientRead<V> {
             fromTheCache(permit, patience);
         }
         return result;
+    }
+
+    DirectRead row() {
+        return read;
+    }
+
+    CompletableFuture<Reading<V>> result() {
+        return result;
+    }
+
+    /** Skips the cache, and reads with one query. All must be of one map and shard. */
+    static <V> void startDirectly(List<ResilientRead<V>> reads) {
+        ResilientRead<V> first = reads.get(0);
+        DirectLane lane = first.fallbacks.lane(first.read.shard());
+        List<CompletableFuture<DirectRead.Found>> rows = DirectRead.startTogether(
+                reads.stream().map(ResilientRead::row).toList(),
+                new Sending(first.fallbacks.config().directTimeout()),
+                lane);
+        for (int index = 0; index < reads.size(); index++) {
+            reads.get(index).follow(rows == null ? null : rows.get(index), lane, null, false);
+        }
     }
 
     private void fromTheCache(Permit permit, Duration patience) {
@@ -122,7 +144,14 @@ final class ResilientRead<V> {
      */
     private void fromTheShard(@Nullable Permit permit, boolean again) {
         DirectLane lane = fallbacks.lane(read.shard());
-        CompletableFuture<DirectRead.Found> row = read.start(sending, lane);
+        follow(read.start(sending, lane), lane, permit, again);
+    }
+
+    private void follow(
+            @Nullable CompletableFuture<DirectRead.Found> row,
+            DirectLane lane,
+            @Nullable Permit permit,
+            boolean again) {
         if (row == null) {
             Permit.giveBack(permit, false);
             result.completeExceptionally(

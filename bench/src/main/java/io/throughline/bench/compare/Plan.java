@@ -60,7 +60,8 @@ public record Plan(
     public boolean includes(Peer peer, Workload workload) {
         return switch (peer) {
             case BATCHES -> workload == Workload.PUT;
-            case DIRECT -> workload == Workload.PUT_ALL || workload == Workload.PUT_ALL_1000;
+            case DIRECT ->
+                workload == Workload.PUT_ALL || workload == Workload.PUT_ALL_1000 || workload == Workload.GET_ALL;
             case EMPTY, NO_STORE -> !workload.cold() && !workload.delayed() && workload != Workload.ZIPF;
             // Its entries do not expire between the steps, so no key would be cold.
             case KEPT -> !workload.cold();

@@ -81,8 +81,11 @@ public final class TextTable {
                         .ifPresent(share ->
                                 add("The Near Cache reaches %s times the rate of %s", brackets(share), base.id()));
                 outcome.share(Peer.DIRECT, base, workload, inFlight, Measurement::perSecond)
-                        .ifPresent(share ->
-                                add("putAllDirect reaches %s times the rate of %s", brackets(share), base.id()));
+                        .ifPresent(share -> add(
+                                "%s reaches %s times the rate of %s",
+                                workload == Workload.GET_ALL ? "getAllDirect" : "putAllDirect",
+                                brackets(share),
+                                base.id()));
             }
         }
         if (workload == Workload.ZIPF) {

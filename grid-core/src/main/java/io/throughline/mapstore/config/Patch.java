@@ -174,6 +174,11 @@ public enum Patch {
             LackedBy.ENTERPRISE,
             "Answers the gets and getAlls of clients from memory without an operation.",
             "Each get, and each partition of a getAll, runs as an operation."),
+    GATHERED_MISSES(
+            Kind.SPEED_UP,
+            LackedBy.ENTERPRISE,
+            "Loads the rows for the cache misses of clients without an operation. It needs gathered-hits.",
+            "Each cache miss runs as an operation."),
     SHARED_COMMITS(
             Kind.SPEED_UP,
             LackedBy.ENTERPRISE,

@@ -16,8 +16,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.postgresql.replication.LogSequenceNumber;
 
@@ -55,6 +57,10 @@ public final class QuickGuard implements Guard {
     private final CommitGuard full;
     private final Set<String> plain = new HashSet<>();
     private final Set<String> moving = new HashSet<>();
+
+    /** What {@link #allows} has said of a single table, by {@link #unaltered} and the table's name. */
+    private final Map<String, Map<String, String>> conditions = new HashMap<>();
+
     private Set<Integer> standbys = Set.of();
     private long flushed;
     private long nextLook = System.nanoTime();
@@ -75,7 +81,12 @@ public final class QuickGuard implements Guard {
     }
 
     private boolean arePlain(Collection<Table> tables) {
-        return tables.stream().allMatch(table -> plain.contains(table.name()));
+        for (Table table : tables) {
+            if (!plain.contains(table.name())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** To be called when a batch has written nothing under this guard. */
@@ -130,6 +141,16 @@ public final class QuickGuard implements Guard {
 
     @Override
     public String allows(Collection<Table> tables) {
+        if (tables.size() != 1) {
+            return condition(tables);
+        }
+        Table table = tables.iterator().next();
+        return conditions
+                .computeIfAbsent(unaltered(table), first -> new HashMap<>())
+                .computeIfAbsent(table.name(), first -> condition(tables));
+    }
+
+    private String condition(Collection<Table> tables) {
         return tables.stream()
                 .map(table -> " AND " + PLAIN.formatted(unaltered(table), SqlTerms.literal(table.name())))
                 .distinct()

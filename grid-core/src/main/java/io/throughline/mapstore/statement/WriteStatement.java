@@ -2,6 +2,7 @@ package io.throughline.mapstore.statement;
 
 import io.throughline.mapstore.attempt.AttemptOutcome;
 import io.throughline.mapstore.attempt.TimelyDeadlines;
+import io.throughline.mapstore.internal.Lists;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.RowWrite;
 import io.throughline.mapstore.table.Sql;
@@ -183,7 +184,7 @@ public final class WriteStatement {
 
     /** As {@link #execute(Connection, WriterStamp)}, with a limit for the statements that touch the rows. */
     public BatchReply execute(Connection connection, WriterStamp stamp, TimeLimit limit) throws SQLException {
-        List<Table> tables = parts.stream().map(Part::table).toList();
+        List<Table> tables = Lists.map(parts, Part::table);
         Sql sql = (oneByOne ? Sql.of("ROLLBACK") : Sql.of())
                 .then(Sql.of("BEGIN", WriterGuard.lock(guard, tables)))
                 .with(stamp.epoch())

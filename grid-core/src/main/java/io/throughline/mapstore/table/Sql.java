@@ -1,5 +1,6 @@
 package io.throughline.mapstore.table;
 
+import io.throughline.mapstore.internal.Lists;
 import io.throughline.mapstore.row.ColumnType;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.KeyType;
@@ -59,7 +60,7 @@ public final class Sql {
     }
 
     public Sql withArray(KeyType type, Collection<Key> keys) {
-        return withArray(type.column(), keys.stream().map(Key::column).toList());
+        return withArray(type.column(), Lists.map(List.copyOf(keys), Key::column));
     }
 
     public Sql withArray(ColumnType type, List<?> columns) {

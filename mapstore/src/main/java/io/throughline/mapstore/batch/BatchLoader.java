@@ -2,6 +2,7 @@ package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.heap.Allowance.Decision;
 import io.throughline.mapstore.heap.LoadBudget;
+import io.throughline.mapstore.internal.Lists;
 import io.throughline.mapstore.row.Key;
 import io.throughline.mapstore.row.RowTimes;
 import io.throughline.mapstore.shard.Backoff;
@@ -19,7 +20,6 @@ import io.throughline.mapstore.writer.ShardWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -92,12 +92,18 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
         }
         List<PendingLoad> later = new ArrayList<>();
         load(unknown).forEach(load -> (load.knownSize() == 0 ? later : large).add(load));
-        later.addAll(loadLarge(large));
+        if (!large.isEmpty()) {
+            later.addAll(loadLarge(large));
+        }
         return later;
     }
 
     private static long knownSizeOf(List<PendingLoad> loads) {
-        return loads.stream().mapToLong(PendingLoad::knownSize).sum();
+        long size = 0;
+        for (PendingLoad load : loads) {
+            size += load.knownSize();
+        }
+        return size;
     }
 
     /** Loads one query's worth of them if there is room, and returns those that go on waiting. */
@@ -119,11 +125,19 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
 
     /** Returns those that are still unanswered. */
     private List<PendingLoad> load(List<PendingLoad> batch) {
+        if (!batch.isEmpty() && areOfOneTable(batch)) {
+            return load(batch.get(0).table(), batch);
+        }
         List<PendingLoad> later = new ArrayList<>();
         batch.stream()
                 .collect(Collectors.groupingBy(PendingLoad::table))
                 .forEach((table, loads) -> later.addAll(load(table, loads)));
         return later;
+    }
+
+    private static boolean areOfOneTable(List<PendingLoad> batch) {
+        Table first = batch.get(0).table();
+        return Lists.count(batch, load -> load.table().equals(first)) == batch.size();
     }
 
     private List<PendingLoad> load(Table table, List<PendingLoad> batch) {
@@ -134,7 +148,7 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
                     || result == SendResult.SET_BACK
                     || limitOfSideLane != null
                     || loads.stream().anyMatch(load -> writer.routes().hasLeft(load.map(), load.partition()))) {
-                return loads.stream().filter(PendingLoad::wanted).toList();
+                return Lists.filter(loads, PendingLoad::wanted);
             }
             if (result == SendResult.FAILED) {
                 backoff.pause();
@@ -145,7 +159,7 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
 
     private static List<PendingLoad> stillWanted(List<PendingLoad> batch) {
         batch.forEach(PendingLoad::failIfOverdue);
-        return batch.stream().filter(PendingLoad::beginSend).toList();
+        return Lists.filter(batch, PendingLoad::beginSend);
     }
 
     private SendResult send(Table table, List<PendingLoad> loads) {
@@ -162,13 +176,12 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
         List<PendingLoad> loads = gathered;
         try {
             WriterStamp stamp = writer.authorize(connection.jdbc());
-            loads = owedNothing(gathered).stream()
-                    .filter(load -> writer.routes().serves(stamp, load.map(), load.partition()))
-                    .toList();
+            loads = Lists.filter(
+                    owedNothing(gathered), load -> writer.routes().serves(stamp, load.map(), load.partition()));
             if (loads.isEmpty()) {
                 return SendResult.ENDED;
             }
-            List<Key> keys = loads.stream().map(PendingLoad::key).toList();
+            List<Key> keys = Lists.map(loads, PendingLoad::key);
             long asked = System.nanoTime();
             TimeLimit limit = limitOf(table, loads);
             LoadStatement.Reply reply;
@@ -206,7 +219,10 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
     }
 
     private int largestOf(List<PendingLoad> loads) {
-        int known = loads.stream().mapToInt(PendingLoad::knownSize).max().orElse(0);
+        int known = 0;
+        for (PendingLoad load : loads) {
+            known = Math.max(known, load.knownSize());
+        }
         // A value may have grown since its size was read.
         return Math.max(known, budget.largestOfEach(loads.size()));
     }
@@ -217,7 +233,7 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
             int size = reply.sizes().getOrDefault(load.key(), 0);
             if (size > 0 && !reply.columns().containsKey(load.key())) {
                 load.foundTooLarge(size);
-            } else {
+            } else if (load.takesRow()) {
                 budget.add(load.claim(), size);
                 read.add(load);
             }
@@ -234,7 +250,7 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
     }
 
     private void count(List<PendingLoad> loads) {
-        int awaited = (int) loads.stream().filter(PendingLoad::isAwaited).count();
+        int awaited = Lists.count(loads, PendingLoad::isAwaited);
         if (awaited > 0) {
             metrics.loaded(awaited);
         }
@@ -242,11 +258,15 @@ final class BatchLoader implements LaneWork<PendingLoad>, SideLanes.Sender<Pendi
 
     /** Those for whose partitions nothing is owed any more. */
     private List<PendingLoad> owedNothing(List<PendingLoad> loads) {
-        Map<Boolean, List<PendingLoad>> byOwed =
-                loads.stream().collect(Collectors.partitioningBy(load -> writer.owesFor(load.partition())));
-        byOwed.getOrDefault(true, List.of())
-                .forEach(load -> load.notStored(NotAllowedException.onItsWay(pool.shard())));
-        return byOwed.getOrDefault(false, List.of());
+        List<PendingLoad> free = new ArrayList<>(loads.size());
+        for (PendingLoad load : loads) {
+            if (writer.owesFor(load.partition())) {
+                load.notStored(NotAllowedException.onItsWay(pool.shard()));
+            } else {
+                free.add(load);
+            }
+        }
+        return free;
     }
 
     private static SendResult queryFailed(ShardConnection connection, List<PendingLoad> loads, Setback setback) {

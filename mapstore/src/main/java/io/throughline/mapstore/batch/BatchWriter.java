@@ -1,6 +1,7 @@
 package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.attempt.AttemptOutcome;
+import io.throughline.mapstore.internal.Lists;
 import io.throughline.mapstore.shard.Backoff;
 import io.throughline.mapstore.shard.FailureKind;
 import io.throughline.mapstore.shard.ShardConnection;
@@ -150,21 +151,19 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     }
 
     private static List<PendingWrite> wanted(List<PendingWrite> rows) {
-        return rows.stream().filter(PendingWrite::wanted).toList();
+        return Lists.filter(rows, PendingWrite::wanted);
     }
 
     /** What may be sent now. What is not this member's any more fails; what is being handed over has to wait. */
     private List<PendingWrite> mine(List<PendingWrite> rows) {
-        return rows.stream()
-                .filter(row -> switch (writer.ownershipOf(row.partition())) {
-                    case MINE -> true;
-                    case MIGRATING -> false;
-                    case NOT_MINE -> {
-                        row.fail(BatchFailures.moved(row));
-                        yield false;
-                    }
-                })
-                .toList();
+        return Lists.filter(rows, row -> switch (writer.ownershipOf(row.partition())) {
+            case MINE -> true;
+            case MIGRATING -> false;
+            case NOT_MINE -> {
+                row.fail(BatchFailures.moved(row));
+                yield false;
+            }
+        });
     }
 
     private SendResult send(List<PendingWrite> rows) {
@@ -185,11 +184,11 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
             rows = wanted(gathered);
             WriterStamp stamp = writer.authorize(connection.jdbc());
             // Looked at again: what became ours meanwhile has duties that were not yet done.
-            rows = mine(rows).stream()
-                    .filter(row -> writer.mayWriteNow(row.partition()))
-                    .filter(row -> writer.routes().serves(stamp, row.map(), row.partition()))
-                    .filter(PendingWrite::beginSend)
-                    .toList();
+            rows = Lists.filter(
+                    mine(rows),
+                    row -> writer.mayWriteNow(row.partition())
+                            && writer.routes().serves(stamp, row.map(), row.partition())
+                            && row.beginSend());
             if (rows.isEmpty()) {
                 return SendResult.FAILED;
             }
@@ -232,7 +231,7 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
     /** Violations are routine in a user's table, so one more round trip settles them, without the side lanes. */
     private BatchReply writeOrSingleOut(ShardConnection connection, List<PendingWrite> batch, WriterStamp stamp)
             throws SQLException {
-        List<RowWrite> rows = batch.stream().map(PendingWrite::row).toList();
+        List<RowWrite> rows = Lists.map(batch, PendingWrite::row);
         try {
             return write(connection.jdbc(), batch, rows, stamp);
         } catch (SQLException failure) {
@@ -253,7 +252,8 @@ final class BatchWriter implements LaneWork<PendingWrite>, SideLanes.Sender<Pend
         lastLimit = limitOf(batch, tables, chosen);
         BatchReply reply =
                 WriteStatement.of(rows, chosen, maxClockSkew, writer.rights()).execute(connection, stamp, lastLimit);
-        if (reply.applied() || chosen instanceof CommitGuard) {
+        // Migrations raise the epoch. The full guard would find that too, and then cost double for a second.
+        if (reply.applied() || chosen instanceof CommitGuard || reply.writer().epoch() != stamp.epoch()) {
             return reply;
         }
         quickGuard.forget();

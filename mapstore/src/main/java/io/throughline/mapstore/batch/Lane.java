@@ -1,6 +1,7 @@
 package io.throughline.mapstore.batch;
 
 import io.throughline.mapstore.ThroughlineException;
+import io.throughline.mapstore.internal.Lists;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
@@ -279,7 +280,7 @@ public final class Lane<T extends Pending> implements AutoCloseable {
         queue.postpone(later);
         postponed = !later.isEmpty();
         boolean allLater = later.size() == batch.size();
-        int callers = (int) batch.stream().filter(Pending::isWorthAPause).count();
+        int callers = Lists.count(batch, Pending::isWorthAPause);
         pacer.wrote(allLater ? 0 : callers, System.nanoTime() - begin, waiting());
         if (allLater) {
             LockSupport.parkNanos(this, NOTHING_TO_DO_NANOS);

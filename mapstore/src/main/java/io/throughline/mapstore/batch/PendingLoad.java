@@ -10,6 +10,7 @@ import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A load that waits for its query, and mostly a caller with it. */
@@ -22,6 +23,7 @@ public final class PendingLoad extends Pending {
     private volatile boolean onlySmall;
     private volatile @Nullable RowTimes times;
     private volatile long askedNanos;
+    private final AtomicBoolean decided = new AtomicBoolean();
 
     public PendingLoad(RowAddress address, Duration timeout) {
         this(address, timeout, null);
@@ -86,6 +88,18 @@ public final class PendingLoad extends Pending {
                         reason,
                         "Ask for fewer keys at a time, or give the members a larger heap.",
                         null);
+    }
+
+    /** Fails this load, so that its lane no longer sends it. It does nothing once the row is on its way here. */
+    public void withdraw() {
+        if (decided.compareAndSet(false, true) && wanted()) {
+            fail(overloaded("its caller has stopped waiting"));
+        }
+    }
+
+    /** The lane asks this when it has read the row. Returns false for a load that was withdrawn. */
+    boolean takesRow() {
+        return decided.compareAndSet(false, true);
     }
 
     void foundTimes(RowTimes found, long asked) {

@@ -34,6 +34,7 @@ import io.throughline.mapstore.hazelcast.shared.MapGets;
 import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.EarlyLoads;
 import io.throughline.mapstore.hazelcast.speedup.GatheredHits;
+import io.throughline.mapstore.hazelcast.speedup.GatheredMisses;
 import io.throughline.mapstore.hazelcast.speedup.GetCounts;
 import io.throughline.mapstore.hazelcast.speedup.MemberEvictions;
 import io.throughline.mapstore.hazelcast.speedup.MemberReads;
@@ -245,16 +246,11 @@ public final class Patches implements AutoCloseable {
         }
         preventRepetitions(queues, maps);
         states.missingWithout(Patch.INTERCEPTORS, Patch.BACKUP_VALUES);
-        for (Patch needed : List.of(Patch.STACKED_STORES, Patch.SHARED_COMMITS)) {
-            if (states.isSwitchedOff(needed)) {
-                states.mark(
-                        State.SWITCHED_OFF,
-                        "it needs " + needed.key() + ", which is switched off",
-                        Patch.STACKED_PUT_ALL);
-            }
-        }
+        switchOffWith(Patch.STACKED_PUT_ALL, Patch.STACKED_STORES, Patch.SHARED_COMMITS);
         MemoryHits memory = new MemoryHits(engine, directHits);
-        gatherHits(memory, counts);
+        GatheredMisses misses =
+                new GatheredMisses(engine, memory, counts, mapLanes, !states.isSwitchedOff(Patch.GATHERED_MISSES));
+        gatherReads(misses);
         install(Patch.MEMBER_READS, hooks -> MemberReads.putInto(hooks.messages(), engine, memory, counts, mapLanes));
         states.missingWithout(Patch.MEMBER_READS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
         install(Patch.MEMBER_EVICTIONS, hooks -> MemberEvictions.putInto(hooks.messages(), engine, memory));
@@ -285,7 +281,7 @@ public final class Patches implements AutoCloseable {
         }
         states.logAll();
 
-        Daemons.start("throughline-stores", () -> watch(mapLanes, earlyLoads));
+        Daemons.start("throughline-stores", () -> watch(mapLanes, earlyLoads, misses));
     }
 
     private void preventRepetitions(OperationQueues queues, Predicate<String> maps) {
@@ -358,9 +354,20 @@ public final class Patches implements AutoCloseable {
     }
 
     /** The reads are gathered behind the heap's gates, and answered from our record stores. */
-    private void gatherHits(MemoryHits memory, GetCounts counts) {
-        install(Patch.GATHERED_HITS, hooks -> GatheredHits.putInto(hooks.messages(), engine, memory, counts));
+    private void gatherReads(GatheredMisses misses) {
+        install(Patch.GATHERED_HITS, hooks -> GatheredHits.putInto(hooks.messages(), engine, misses));
         states.missingWithout(Patch.GATHERED_HITS, Patch.HEAP_LIMITS, Patch.GET_COUNTS);
+        states.install(() -> {}, Patch.GATHERED_MISSES);
+        states.missingWithout(Patch.GATHERED_MISSES, Patch.GATHERED_HITS);
+        switchOffWith(Patch.GATHERED_MISSES, Patch.GATHERED_HITS);
+    }
+
+    private void switchOffWith(Patch speedUp, Patch... needed) {
+        for (Patch other : needed) {
+            if (states.isSwitchedOff(other)) {
+                states.mark(State.SWITCHED_OFF, "it needs " + other.key() + ", which is switched off", speedUp);
+            }
+        }
     }
 
     /** Tells whether the maps get our record stores, through which most features work. */
@@ -392,11 +399,12 @@ public final class Patches implements AutoCloseable {
     }
 
     /** The speed-ups leave work to threads that can get stuck. This thread hands such work to others. */
-    private void watch(MapLanes lanes, EarlyLoads earlyLoads) {
+    private void watch(MapLanes lanes, EarlyLoads earlyLoads, GatheredMisses misses) {
         while (!closed) {
             LockSupport.parkNanos(this, CHECK_EVERY_NANOS);
             lanes.all().forEach(ShardLanes::checkProgress);
             earlyLoads.checkProgress();
+            misses.checkProgress();
             PatchedNode.checkProgress(engine.getNode());
         }
     }

@@ -104,10 +104,11 @@ public final class Duties {
 
     /** Whether a partition that is this member's by now was orphaned up to then. */
     synchronized boolean anyOrphaned(long until, IntPredicate owned) {
-        return gained.entrySet().stream()
-                .anyMatch(gain -> gain.getValue().from() == null
-                        && gain.getValue().number() <= until
-                        && owned.test(gain.getKey()));
+        return !gained.isEmpty()
+                && gained.entrySet().stream()
+                        .anyMatch(gain -> gain.getValue().from() == null
+                                && gain.getValue().number() <= until
+                                && owned.test(gain.getKey()));
     }
 
     /** Whether a partition has come, or is about to, for which not everything is done. */
@@ -128,6 +129,9 @@ public final class Duties {
      *     only now stays owed
      */
     synchronized Owed owed(Collection<UUID> departed, IntPredicate owned, long until) {
+        if (departed.isEmpty() && left.isEmpty() && gained.isEmpty()) {
+            return new Owed(answersLost > answersLostSettled, Set.of(), Map.of(), Set.of());
+        }
         Set<UUID> fence = new HashSet<>(departed);
         fence.addAll(left);
         Map<Integer, Gained> due = new HashMap<>();

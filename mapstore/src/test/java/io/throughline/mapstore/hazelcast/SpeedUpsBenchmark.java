@@ -107,7 +107,8 @@ class SpeedUpsBenchmark {
     private static List<Row> rowsOf(String speedUp) {
         return switch (speedUp) {
             case CONTROL, "stacked-stores", "coalesced-writes", "inline-backup-acks" -> List.of(SETS);
-            case "early-loads" -> List.of(Row.of("misses", IN_FLIGHT, map -> map.getAsync(key(KEYS))));
+            case "early-loads" -> List.of(Row.of("puts", IN_FLIGHT, map -> map.putAsync(key(KEYS), VALUE)));
+            case "gathered-misses" -> List.of(Row.of("misses", IN_FLIGHT, map -> map.getAsync(key(KEYS))));
             case "direct-hits" ->
                 List.of(Row.of(
                         "mixed",

@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -172,9 +173,10 @@ class SpeedUpsOffTest {
         return switch (speedUp) {
             case STACKED_STORES -> stacksStores(grid, kv);
             case STACKED_PUT_ALL -> stacksPutAll(grid, kv);
-            case EARLY_LOADS -> loadsWithoutThreads(grid, kv);
+            case EARLY_LOADS -> loadsWithoutThreads(grid, grid.kv());
             case DIRECT_HITS -> answersHitBeforeStore(grid, kv);
-            case GATHERED_HITS -> answersHitsWithoutOperations(grid, kv);
+            case GATHERED_HITS -> answersWithoutOperations(grid, kv, key -> kv.set(key, "v", 1, TimeUnit.MINUTES));
+            case GATHERED_MISSES -> answersWithoutOperations(grid, kv, kv::delete);
             case SHARED_COMMITS -> sharesCommits(grid, kv);
             case COMBINED_WRITES -> combines(grid, () -> kv.setAsync(hot, "v"));
             case COMBINED_PROCESSORS -> combines(grid, () -> kv.submitToKey(hot, entry -> entry.setValue("v")));
@@ -289,9 +291,10 @@ class SpeedUpsOffTest {
         }
     }
 
-    private static boolean answersHitsWithoutOperations(EmbeddedGrid grid, IMap<String, String> kv) {
+    private static boolean answersWithoutOperations(
+            EmbeddedGrid grid, IMap<String, String> kv, Consumer<String> prepare) {
         String key = grid.keyOn(grid.member(0), SHARD);
-        kv.set(key, "v", 1, TimeUnit.MINUTES);
+        prepare.accept(key);
         long before = Partitions.operationsRun(grid.member(0), key);
         IntStream.range(0, CALLS).forEach(number -> kv.get(key));
         return Partitions.operationsRun(grid.member(0), key) - before < CALLS;

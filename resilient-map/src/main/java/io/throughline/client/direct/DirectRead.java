@@ -7,6 +7,7 @@ import io.throughline.mapstore.row.RowOperation;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.table.RowAddress;
 import io.throughline.mapstore.table.Table;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,22 @@ public final class DirectRead {
     public @Nullable CompletableFuture<Found> start(Sending sending, Turns lane) {
         PendingRead read = new PendingRead(row, sending, reads, lane, new CompletableFuture<>());
         return reads.add(read, lane) ? read.result() : null;
+    }
+
+    /**
+     * As {@link #start}, for reads of one table and shard that take one turn and one query.
+     *
+     * @return null where the lane has no place for them
+     */
+    public static @Nullable List<CompletableFuture<Found>> startTogether(
+            List<DirectRead> together, Sending sending, Turns lane) {
+        TableReads reads = together.get(0).reads;
+        List<PendingRead> pending = together.stream()
+                .map(read -> new PendingRead(read.row, sending, reads, lane, new CompletableFuture<>()))
+                .toList();
+        return reads.addTogether(pending, lane)
+                ? pending.stream().map(PendingRead::result).toList()
+                : null;
     }
 
     /** As {@link RowOperation#refused}. */

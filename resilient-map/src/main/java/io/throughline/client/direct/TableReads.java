@@ -81,6 +81,27 @@ final class TableReads {
         return true;
     }
 
+    /** Gives these reads a query of their own. Returns false if the lane has no place for them. */
+    boolean addTogether(List<PendingRead> reads, Turns lane) {
+        PendingRead first = reads.get(0);
+        return lane.offer(() -> {
+            if (!first.heldUp().isEmpty()) {
+                readOrFail(reads, true);
+            } else if (mayQuery(first)) {
+                try {
+                    readOrFail(reads, false);
+                } catch (RowLockedException locked) {
+                    first.heldUp(reads);
+                    throw locked;
+                } finally {
+                    queries.release();
+                }
+            } else {
+                reads.forEach(read -> read.fail(read.failures().timedOut(false)));
+            }
+        });
+    }
+
     /** This one, as long as it waits, and those that have waited longest. */
     private synchronized List<PendingRead> nextWith(PendingRead read) {
         if (!waiting.containsKey(read)) {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Sends the load through the resilient map. A call counts whether the cache or the shard served it.
  *
- * @param direct whether a putAll goes straight to the shards
+ * @param direct whether putAll and getAll go straight to the shards
  */
 record ResilientAsyncMap(ResilientMap<String> map, boolean direct) implements AsyncMap {
 
@@ -37,7 +37,7 @@ record ResilientAsyncMap(ResilientMap<String> map, boolean direct) implements As
 
     @Override
     public CompletionStage<Map<String, String>> getAll(Set<String> keys) {
-        return map.getAllAsync(keys).thenApply(ResilientAsyncMap::found);
+        return (direct ? map.getAllDirectAsync(keys) : map.getAllAsync(keys)).thenApply(ResilientAsyncMap::found);
     }
 
     private static Map<String, String> found(Map<String, Reading<String>> readings) {

@@ -21,7 +21,10 @@ import java.util.Optional;
 public enum Peer {
     THROUGHLINE("Throughline, as it ships", Grid.THROUGHLINE, Access.MAP),
     RESILIENT("Throughline through the resilient Java map", Grid.THROUGHLINE, Access.RESILIENT),
-    DIRECT("the resilient Java map's putAllDirect, which publishes no events", Grid.THROUGHLINE, Access.RESILIENT),
+    DIRECT(
+            "the resilient Java map's putAllDirect and getAllDirect, which bypass the members",
+            Grid.THROUGHLINE,
+            Access.RESILIENT),
     BASELINE("another build of Throughline, whose jars --baseline names", Grid.THROUGHLINE, Access.MAP),
     STANDBYS("Throughline whose standbys read what isn't in memory", Grid.THROUGHLINE, Access.MAP),
     OBJECTS("Throughline with long keys, and each text in a Compact object", Grid.THROUGHLINE, Access.OBJECTS),

@@ -148,7 +148,9 @@ public final class HeapGuard implements Feature, MapFeature {
         thread.setDaemon(true);
         thread.start();
         hooks.queries().checkAnswers(new QueryAnswers(engine, maps, limits, overloads)::check);
-        Consumer<Throwable> withoutGate = whenBroken.andThen(failure -> patches.failed(Patch.GATHERED_HITS, failure));
+        Consumer<Throwable> withoutGate = whenBroken
+                .andThen(failure -> patches.failed(Patch.GATHERED_HITS, failure))
+                .andThen(failure -> patches.failed(Patch.GATHERED_MISSES, failure));
         hooks.messages().add(ClientMessages.Stage.HEAP_GATE, gates.atLogin(hooks.messages(), withoutGate));
         admission.putInto(hooks.maps());
         hooks.maps().replaceStatistics(statistics);

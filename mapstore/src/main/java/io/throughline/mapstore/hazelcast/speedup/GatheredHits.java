@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gathers the gets and getAlls that arrive in a row on one connection, and gives each partition thread one task for them. That task
- * answers the hits itself ({@link HitAnswers}), and runs Hazelcast's task for each other read.
+ * answers the hits itself ({@link HitAnswers}), begins the simple misses ({@link GatheredMisses}), and runs Hazelcast's task for the rest.
  *
  * <p><b>Invariant.</b> Each partition thread handles a connection's messages in the order of their arrival, as it does in Hazelcast.
  *
- * <p><b>Why it holds.</b> The gathered reads are queued before any other message is passed on. A read that is no hit runs in its place
+ * <p><b>Why it holds.</b> The gathered reads are queued before any other message is passed on. A read that is no hit begins in its place
  * within the task. If it were queued again, a later write could overtake it.
  *
  * <p>Only the thread that reads the connection uses it.
@@ -38,24 +38,26 @@ public final class GatheredHits implements ClientMessages.Intake {
 
     private final ClientMessages messages;
     private final Consumer<ClientMessage> clientEngine;
-    private final HitAnswers answers;
+    private final GatheredMisses.Caller caller;
     private final OperationExecutor threads;
     private final int partitions;
     private final Map<Integer, List<Read>> byThread = new HashMap<>();
 
     private GatheredHits(
-            NodeEngineImpl engine, ClientMessages messages, Consumer<ClientMessage> clientEngine, HitAnswers answers) {
+            NodeEngineImpl engine,
+            ClientMessages messages,
+            Consumer<ClientMessage> clientEngine,
+            GatheredMisses.Caller caller) {
         this.messages = messages;
         this.clientEngine = clientEngine;
-        this.answers = answers;
+        this.caller = caller;
         this.threads = engine.getOperationService().getOperationExecutor();
         this.partitions = engine.getPartitionService().getPartitionCount();
     }
 
-    public static void putInto(ClientMessages messages, NodeEngineImpl engine, MemoryHits memory, GetCounts counts) {
+    public static void putInto(ClientMessages messages, NodeEngineImpl engine, GatheredMisses misses) {
         PartitionRunners.link();
-        HitAnswers answers = new HitAnswers(engine.getNode().getClientEngine(), memory, counts);
-        messages.takeInWith(clientEngine -> new GatheredHits(engine, messages, clientEngine, answers));
+        messages.takeInWith(clientEngine -> new GatheredHits(engine, messages, clientEngine, misses.newCaller()));
     }
 
     @Override
@@ -63,11 +65,13 @@ public final class GatheredHits implements ClientMessages.Intake {
         Read read = asRead(message);
         if (read == null) {
             flush();
+            caller.beforeOther(message);
             clientEngine.accept(message);
             return;
         }
         List<Read> reads = byThread.computeIfAbsent(
                 threads.getPartitionThreadId(message.getPartitionId()), thread -> new ArrayList<>());
+        caller.readArrived(message.getPartitionId());
         reads.add(read);
         if (reads.size() == MOST_IN_TASK) {
             flush();
@@ -90,12 +94,13 @@ public final class GatheredHits implements ClientMessages.Intake {
 
     @Override
     public void flush() {
-        byThread.forEach((thread, reads) -> threads.execute(new Reads(reads, answers)));
+        byThread.forEach((thread, reads) -> threads.execute(new Reads(reads, caller)));
         byThread.clear();
     }
 
     /** Hazelcast's heartbeats and diagnostics see an operation inside a task only if that is a {@link MessageTask}. */
-    private record Reads(List<Read> reads, HitAnswers answers) implements PartitionSpecificRunnable, MessageTask {
+    private record Reads(List<Read> reads, GatheredMisses.Caller caller)
+            implements PartitionSpecificRunnable, MessageTask {
 
         @Override
         public int getPartitionId() {
@@ -104,11 +109,11 @@ public final class GatheredHits implements ClientMessages.Intake {
 
         @Override
         public void run() {
+            GatheredMisses.Round round = caller.newRound();
             for (Read read : reads) {
-                if (!answers.tryToAnswer(read.request())) {
-                    PartitionRunners.runNow(read.hazelcasts());
-                }
+                round.serve(read.request(), read.hazelcasts());
             }
+            round.submit();
         }
 
         @Override

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the misses that one read message has for one shard and one partition thread, without an operation.
+ * Loads the misses that one task of a partition thread has for one map and shard, without an operation.
  *
  * <p><b>Invariant.</b> A row is used only if its partition's queue was empty before the load, and its {@linkplain GridRecordStore#changeStamp
  * stamp} is the same afterwards. Every write and eviction changes the stamp, so the result is the same as if the load had waited in it.
@@ -52,6 +52,9 @@ final class UnqueuedLoads {
     private final long beforeLoad = Clock.currentTimeMillis();
     private final List<Begun> begun = new ArrayList<>();
 
+    /** Counts the loads that have not ended, and one more until all are submitted. A load can be withdrawn before that. */
+    private final AtomicInteger lacking = new AtomicInteger(1);
+
     UnqueuedLoads(NodeEngineImpl engine, MemoryHits memory, String map) {
         this.engine = engine;
         this.memory = memory;
@@ -60,30 +63,37 @@ final class UnqueuedLoads {
 
     void add(Misses misses) {
         GridRecordStore records = memory.readable(map, misses.partition());
-        if (records == null || !records.getOffloadedOperations().isEmpty() || !begins(misses, records)) {
+        if (records == null || begin(misses, records).isEmpty()) {
             misses.queue();
         }
     }
 
-    /** The record stores of features have their own rules for loads, and a user's view can be slow for one key. */
-    private boolean begins(Misses misses, GridRecordStore records) {
+    /**
+     * Returns the loads, or none if the keys need an operation. The record stores of features have their own rules for loads, and a user's view can be slow
+     * for one key.
+     */
+    List<PendingLoad> begin(Misses misses, GridRecordStore records) {
         StoreArguments arguments = StoreArguments.of(records.getMapContainer());
         if (records.getClass() != GridRecordStore.class
+                || !records.getOffloadedOperations().isEmpty()
                 || arguments.store().hasOtherWriters()
                 || arguments.store().readsBack()
                 || records.getInMemoryFormat() != InMemoryFormat.BINARY) {
-            return false;
+            return List.of();
         }
         List<PendingLoad> loads = new ArrayList<>(misses.keys().size());
         for (Data key : misses.keys()) {
             boolean ordinary = !records.isLocked(key) && InputCheck.accepts(key, records);
             PendingLoad load = ordinary ? storeOf(records).loadOf(arguments.key(key), misses.partition()) : null;
             if (load == null) {
-                return false;
+                return List.of();
             }
             loads.add(load);
         }
-        return begun.add(new Begun(misses, records, records.changeStamp(), loads));
+        lacking.addAndGet(loads.size());
+        loads.forEach(load -> load.whenDone(this::oneEnded));
+        begun.add(new Begun(misses, records, records.changeStamp(), loads));
+        return loads;
     }
 
     private static EarlyLoads.Store storeOf(GridRecordStore records) {
@@ -93,16 +103,17 @@ final class UnqueuedLoads {
     void submitTo(ShardLanes lanes) {
         List<PendingLoad> loads = new ArrayList<>();
         begun.forEach(part -> loads.addAll(part.loads()));
-        AtomicInteger lacking = new AtomicInteger(loads.size());
-        Runnable ended = () -> {
-            if (lacking.decrementAndGet() == 0) {
-                engine.getOperationService()
-                        .execute(new PartitionTask(loads.get(0).partition(), this::finishAll));
-            }
-        };
-        loads.forEach(load -> load.whenDone(ended));
-        if (!loads.isEmpty() && !lanes.submitSmallAtOnce(loads)) {
+        if (!loads.isEmpty() && lanes.submitSmallAtOnce(loads)) {
+            oneEnded();
+        } else {
             begun.forEach(part -> part.misses().queue());
+        }
+    }
+
+    private void oneEnded() {
+        if (lacking.decrementAndGet() == 0) {
+            engine.getOperationService()
+                    .execute(new PartitionTask(begun.get(0).misses().partition(), this::finishAll));
         }
     }
 

@@ -29,6 +29,8 @@ import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -121,6 +123,50 @@ class GatheredHitsTest {
     private double getsFromMemory() {
         return grid.meters().get("throughline.gets").tag("from", "memory").counters().stream()
                 .mapToDouble(counter -> counter.count())
+                .sum();
+    }
+
+    @Test
+    void a_miss_brings_its_row_into_memory_and_is_counted_once() {
+        List.of(key, neighbour).forEach(kv::evict);
+        String absent = Partitions.neighbourOf(owner, key);
+        long gets = grid.kv().getLocalMapStats().getGetOperationCount();
+
+        assertThat(kv.getAll(Set.of(neighbour, absent))).isEqualTo(Map.of(neighbour, "next"));
+        assertThat(kv.get(absent)).isNull();
+        assertThat(kv.get(key)).isEqualTo("first");
+
+        assertThat(Partitions.inMemory(owner, key)).isEqualTo("first");
+        assertThat(grid.kv().getLocalMapStats().getGetOperationCount() - gets).isEqualTo(4);
+    }
+
+    @Test
+    void a_miss_does_not_see_the_write_that_follows_it() throws IOException {
+        kv.evict(key);
+        ClientMessage set = to(key, MapSetCodec.encodeRequest("kv", data(key), data("second"), 1, -1));
+
+        assertThat(ask(owner, List.of(get(key), set, get(key)))).containsExactly("first", "set", "second");
+    }
+
+    @Test
+    void a_slow_miss_withdraws_its_load_and_becomes_an_operation() throws Exception {
+        kv.evict(key);
+        double before = keysLoaded();
+        Future<String> get;
+        try (Connection psql = grid.database().connect(SHARD);
+                Statement statement = psql.createStatement()) {
+            statement.execute("BEGIN; LOCK TABLE kv.entries");
+            get = kv.getAsync(key).toCompletableFuture();
+            Partitions.awaitOperations(owner, key, 1);
+        }
+
+        assertThat(resultOf(get)).isEqualTo("first");
+        assertThat(keysLoaded() - before).isOne();
+    }
+
+    private double keysLoaded() {
+        return grid.meters().get("throughline.load.keys").summaries().stream()
+                .mapToDouble(keys -> keys.totalAmount())
                 .sum();
     }
 

@@ -1,0 +1,24 @@
+"""get_all_direct reads the rows, whatever the members have in memory."""
+
+from conftest import fresh_key
+from throughline import Reading, ServedBy
+
+
+def test_many_keys_come_in_their_order_and_an_absent_one_is_none(open_resilient, kv):
+    entries = {fresh_key(): str(number) for number in range(300)}
+    kv.put_all(entries)
+    keys = [fresh_key(), *entries]
+
+    found = open_resilient().map("kv").get_all_direct([*keys, keys[1]])
+
+    assert list(found.items()) == [(key, Reading(entries.get(key), ServedBy.SHARD)) for key in keys]
+
+
+def test_a_later_get_does_not_go_back_to_the_value_in_memory(open_resilient, kv, key):
+    kv.set(key, "in the row")
+    kv.put_transient(key, "in memory", ttl=3600)
+    resilient = open_resilient().map("kv")
+
+    assert resilient.get_all_direct([key])[key].value == "in the row"
+    assert resilient.get(key).value == "in the row"
+    assert kv.get(key) == "in memory"

@@ -1,0 +1,290 @@
+package io.throughline.mapstore.hazelcast.speedup;
+
+import com.hazelcast.client.impl.protocol.ClientMessage;
+import com.hazelcast.client.impl.protocol.codec.ClientPingCodec;
+import com.hazelcast.client.impl.protocol.codec.ClientStatisticsCodec;
+import com.hazelcast.internal.serialization.Data;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.PartitionSpecificRunnable;
+import io.throughline.mapstore.batch.MapLanes;
+import io.throughline.mapstore.batch.PendingLoad;
+import io.throughline.mapstore.batch.ShardLanes;
+import io.throughline.mapstore.hazelcast.access.ReadMessage;
+import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
+import io.throughline.mapstore.hazelcast.hook.PartitionRunners;
+import io.throughline.mapstore.hazelcast.shared.PartitionTask;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves the reads that {@link GatheredHits} has gathered. A cache miss uses {@link UnqueuedLoads}, and so needs no invocation, operation or
+ * steps. A read that waits for such a load is <i>open</i>. It never gets an error from here: in any doubt, Hazelcast's own task runs instead.
+ *
+ * <p><b>Invariants.</b> An open read becomes Hazelcast's task, and so enters its partition's queue:
+ *
+ * <ol>
+ *   <li>before its connection's next call that may write in that partition, so that it does not see that write;
+ *   <li>before any client's next get or getAll of the same key, so that the reads keep their order, and a crowd of them waits for one load;
+ *   <li>if its load takes longer than {@link #PATIENCE_NANOS}, so that Hazelcast's task keeps the timeout.
+ * </ol>
+ *
+ * <p>Thread-safe. Only a partition's thread opens and ends its reads.
+ */
+public final class GatheredMisses {
+
+    private static final Logger log = LoggerFactory.getLogger(GatheredMisses.class);
+
+    /** It is above the p99 of a miss on saturated cores, where a second load would do the most harm. */
+    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** A read is still open then only if an unexpected error has ended the task that should have settled it. */
+    private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** It bounds the keys of a read, and the open reads of a partition, because each new read is compared with all of those. */
+    private static final int FEW = 32;
+
+    /** These frequent messages have no partition, and would otherwise end all open reads of their connection. */
+    private static final Set<Integer> NO_WRITES =
+            Set.of(ReadMessage.TYPE, ClientPingCodec.REQUEST_MESSAGE_TYPE, ClientStatisticsCodec.REQUEST_MESSAGE_TYPE);
+
+    private record Group(String map, ShardLanes shard) {}
+
+    private final NodeEngineImpl engine;
+    private final MemoryHits memory;
+    private final HitAnswers answers;
+    private final MapLanes lanes;
+    private final boolean switchedOn;
+
+    /** Has each partition's open reads, in the order of their arrival. */
+    private final List<Queue<OpenRead>> open;
+
+    /** @param switchedOn false to leave every miss to Hazelcast's task */
+    public GatheredMisses(
+            NodeEngineImpl engine, MemoryHits memory, GetCounts counts, MapLanes lanes, boolean switchedOn) {
+        this.engine = engine;
+        this.memory = memory;
+        this.answers = new HitAnswers(engine.getNode().getClientEngine(), memory, counts);
+        this.lanes = lanes;
+        this.switchedOn = switchedOn;
+        this.open = Stream.<Queue<OpenRead>>generate(ConcurrentLinkedQueue::new)
+                .limit(engine.getPartitionService().getPartitionCount())
+                .toList();
+    }
+
+    /** To be called some times a second, by one thread at a time. */
+    public void checkProgress() {
+        long now = System.nanoTime();
+        for (Queue<OpenRead> reads : open) {
+            if (!reads.isEmpty()) {
+                reads.forEach(read -> read.checkProgress(now));
+            }
+        }
+    }
+
+    private void queueSoon(int partition, Predicate<OpenRead> which) {
+        engine.getOperationService().execute(new PartitionTask(partition, () -> queueNow(partition, which)));
+    }
+
+    private void queueNow(int partition, Predicate<OpenRead> which) {
+        for (OpenRead read : open.get(partition)) {
+            if (which.test(read)) {
+                read.queue();
+            }
+        }
+    }
+
+    Caller newCaller() {
+        return new Caller();
+    }
+
+    /** One connection. */
+    final class Caller {
+
+        /** Counts for each partition the reads that have arrived, and are neither answered nor left to Hazelcast. */
+        private final AtomicIntegerArray unsettled = new AtomicIntegerArray(open.size());
+
+        void readArrived(int partition) {
+            unsettled.incrementAndGet(partition);
+        }
+
+        /** For the thread that reads the connection, after it has queued the earlier reads and before it passes this message on. */
+        void beforeOther(ClientMessage message) {
+            if (!switchedOn || NO_WRITES.contains(message.getMessageType())) {
+                return;
+            }
+            int partition = message.getPartitionId();
+            if (partition >= 0 && partition < open.size()) {
+                beforeWrite(partition);
+            } else {
+                for (int each = 0; each < open.size(); each++) {
+                    beforeWrite(each);
+                }
+            }
+        }
+
+        private void beforeWrite(int partition) {
+            if (unsettled.get(partition) > 0) {
+                queueSoon(partition, read -> read.caller == this);
+            }
+        }
+
+        Round newRound() {
+            return new Round(this);
+        }
+    }
+
+    /** The reads of one task of a partition thread. Their loads go to the lanes together. */
+    final class Round {
+
+        private final Caller caller;
+        private final Map<Group, UnqueuedLoads> loads = new HashMap<>();
+
+        private Round(Caller caller) {
+            this.caller = caller;
+        }
+
+        void serve(ClientMessage request, PartitionSpecificRunnable hazelcasts) {
+            if (!takes(request, hazelcasts)) {
+                PartitionRunners.runNow(hazelcasts);
+            }
+            caller.unsettled.decrementAndGet(request.getPartitionId());
+        }
+
+        private boolean takes(ClientMessage request, PartitionSpecificRunnable hazelcasts) {
+            try {
+                if (!answers.mayRead(request)) {
+                    return false;
+                }
+                ClientRead read = ClientRead.decode(request);
+                if (!open.get(read.partition()).isEmpty()) {
+                    queueNow(read.partition(), earlier -> earlier.mayShareAKeyWith(read));
+                }
+                GridRecordStore records = memory.readable(read.map(), read.partition());
+                return records != null && (answers.tryToAnswer(read, records) || opens(read, records, hazelcasts));
+            } catch (RuntimeException | Error failure) {
+                // The reads behind this one must still be answered, and Hazelcast tells the client of a malformed
+                // request.
+                log.debug("a read runs as an operation after all", failure);
+                return false;
+            }
+        }
+
+        private boolean opens(ClientRead read, GridRecordStore records, PartitionSpecificRunnable hazelcasts) {
+            Queue<OpenRead> others = open.get(read.partition());
+            if (!switchedOn || read.keys().size() > FEW || others.size() >= FEW) {
+                return false;
+            }
+            if (!read.isGet() && records.shouldEvict()) {
+                return false; // Hazelcast's getAll does not let its rows push other entries out of a full map.
+            }
+            for (Data key : read.keys()) {
+                if (records.existInMemory(key)) {
+                    return false;
+                }
+            }
+            OpenRead miss = new OpenRead(caller, read, hazelcasts);
+            Group group = new Group(read.map(), lanes.of(read.map(), read.partition()));
+            miss.loads = loads.computeIfAbsent(group, first -> new UnqueuedLoads(engine, memory, read.map()))
+                    .begin(miss, records);
+            if (miss.loads.isEmpty()) {
+                return false;
+            }
+            caller.unsettled.incrementAndGet(read.partition());
+            return others.add(miss);
+        }
+
+        /** The lane starts at once. Waiting for the rest of a getAll would cost more time than a further query does. */
+        void submit() {
+            loads.forEach((group, together) -> together.submitTo(group.shard()));
+        }
+    }
+
+    private final class OpenRead implements UnqueuedLoads.Misses {
+
+        private final long began = System.nanoTime();
+        private final Caller caller;
+        private final ClientRead read;
+        private final PartitionSpecificRunnable hazelcasts;
+        private final List<Map.Entry<Data, Data>> found = new ArrayList<>();
+        private boolean ended;
+        private boolean lost;
+        private List<PendingLoad> loads = List.of();
+
+        OpenRead(Caller caller, ClientRead read, PartitionSpecificRunnable hazelcasts) {
+            this.caller = caller;
+            this.read = read;
+            this.hazelcasts = hazelcasts;
+        }
+
+        @Override
+        public int partition() {
+            return read.partition();
+        }
+
+        @Override
+        public List<Data> keys() {
+            return read.keys();
+        }
+
+        boolean mayShareAKeyWith(ClientRead later) {
+            return later.map().equals(read.map())
+                    && (later.keys().size() > FEW || !Collections.disjoint(keys(), later.keys()));
+        }
+
+        /** The keys are settled in their order, within one task. */
+        @Override
+        public void settle(int index, @Nullable Data value, GridRecordStore records) {
+            if (ended || value == null) {
+                queue();
+                return;
+            }
+            if (!value.equals(ReadMessage.ABSENT)) {
+                found.add(Map.entry(keys().get(index), value));
+            }
+            if (index == keys().size() - 1) {
+                answers.count(read, records, false, began);
+                read.answer(found);
+                end();
+            }
+        }
+
+        @Override
+        public void queue() {
+            if (!ended) {
+                end();
+                loads.forEach(PendingLoad::withdraw);
+                PartitionRunners.runNow(hazelcasts);
+            }
+        }
+
+        /** A withdrawn load counts as failed, and so leads to {@link #queue}. */
+        void checkProgress(long now) {
+            if (now - began > PATIENCE_NANOS) {
+                loads.forEach(PendingLoad::withdraw);
+            }
+            if (!lost && now - began > LOST_NANOS) {
+                lost = true;
+                queueSoon(partition(), any -> any == this);
+            }
+        }
+
+        private void end() {
+            ended = true;
+            open.get(partition()).remove(this);
+            caller.unsettled.decrementAndGet(partition());
+        }
+    }
+}
