@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "  ./grid bench --peers throughline,objects --same-members --in-flight 256 --warm-up 20s",
             "  ./grid bench --peers table,table-jdbc,table-generic --same-members --in-flight 256",
             "  ./grid bench --peers throughline,kept --same-members --workloads zipf --keys 1000000 --heap 1g",
-            "  ./grid bench --peers near,jdbc --same-members --workloads read-cached --in-flight 1",
+            "  ./grid bench --peers near,embedded,jdbc --same-members --workloads read-cached --in-flight 1",
             "  ./grid bench --value-size 16KiB --html bench.html",
             "  ./grid bench --peers mapstore,throughline,resilient --workloads freeze --chart freeze.svg",
             "",

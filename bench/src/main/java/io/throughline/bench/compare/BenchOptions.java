@@ -231,6 +231,9 @@ public final class BenchOptions {
                 require(
                         peer.grid() != Peer.Grid.NONE && peer != Peer.LOOK_ASIDE && peer != Peer.DIRECT,
                         "The workload freeze needs puts that go to members. Leave " + peer.id() + " out of --peers");
+                require(
+                        peer != Peer.EMBEDDED,
+                        "The workload freeze needs puts that block no thread. Leave embedded out of --peers");
             }
         } else {
             wanted = wanted.stream()

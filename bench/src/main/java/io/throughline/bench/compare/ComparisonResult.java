@@ -121,6 +121,7 @@ public record ComparisonResult(Plan plan, List<Measurement> measurements, List<P
                                 || each.peer() == Peer.PLAIN
                                 || each.peer() == Peer.KEPT
                                 || each.peer() == Peer.NEAR
+                                || each.peer() == Peer.EMBEDDED
                                 || each.peer() == Peer.TABLE)
                         && each.report().wrongReads() + each.report().emptyReads() > 0)
                 .toList();

@@ -79,6 +79,7 @@ public record Plan(
                     PLAIN,
                     STANDBYS,
                     NEAR,
+                    EMBEDDED,
                     RIGHTS,
                     SECURE,
                     MAPSTORE,

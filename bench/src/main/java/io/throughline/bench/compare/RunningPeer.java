@@ -21,7 +21,7 @@ record RunningPeer(Peer peer, LoaderProcess loader, Metered metered, List<Proces
 
     static RunningPeer start(LoaderSetup setup, Members members, Members.Place place, Cores cores) {
         cores.giveTo(Cores.identify(members.pids()));
-        LoaderProcess loader = LoaderProcess.start(setup, place.classPaths(), place.folder());
+        LoaderProcess loader = LoaderProcess.start(setup, place);
         try {
             List<ProcessIdentity> processes =
                     Cores.identify(Stream.concat(members.pids().stream(), Stream.of(loader.pid()))
@@ -29,10 +29,12 @@ record RunningPeer(Peer peer, LoaderProcess loader, Metered metered, List<Proces
             cores.giveTo(processes);
             // A frozen member may end and take its counters with it, so it is left out for every peer.
             int lasting = members.pids().size() - (setup.freezes() ? 1 : 0);
+            // An embedded member serves no metrics, and the batches and hits of the others alone would mislead.
+            int withMetrics = setup.peer() == Peer.EMBEDDED ? 0 : lasting;
             Metered metered = Metered.of(
                     loader.pid(),
                     members.pids().subList(0, lasting),
-                    members.pages().stream().limit(lasting).toList());
+                    members.pages().stream().limit(withMetrics).toList());
             return new RunningPeer(setup.peer(), loader, metered, processes, cores);
         } catch (RuntimeException e) {
             loader.close();

@@ -80,6 +80,9 @@ public final class TextTable {
                 outcome.share(Peer.NEAR, base, workload, inFlight, Measurement::perSecond)
                         .ifPresent(share ->
                                 add("The Near Cache reaches %s times the rate of %s", brackets(share), base.id()));
+                outcome.share(Peer.EMBEDDED, base, workload, inFlight, Measurement::perSecond)
+                        .ifPresent(share ->
+                                add("The embedded member reaches %s times the rate of %s", brackets(share), base.id()));
                 outcome.share(Peer.DIRECT, base, workload, inFlight, Measurement::perSecond)
                         .ifPresent(share -> add(
                                 "%s reaches %s times the rate of %s",
@@ -202,6 +205,7 @@ public final class TextTable {
                     + count(StepReport::wrongReads, "stale reads")
                     + count(StepReport::emptyReads, "empty reads")
                     + count(StepReport::neverStarted, "never started")
+                    + (peer == Peer.EMBEDDED ? "  client includes one of the members" : "")
                     + (batch > 0 ? TextTable.text("  mean batch %.1f", batch) : "")
                     + (workload.cold() ? TextTable.text("  primaries %.3f ms", primaries) : "")
                     + (workload == Workload.ZIPF ? hits() : "")

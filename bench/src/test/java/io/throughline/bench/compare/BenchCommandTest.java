@@ -95,11 +95,11 @@ final class BenchCommandTest {
     }
 
     @Test
-    void text_objects_tables_a_near_cache_and_jdbc_take_turns_on_the_same_members() {
+    void text_objects_tables_a_near_cache_jdbc_and_an_embedded_member_take_turns_on_the_same_members() {
         assertThat(temp.toFile().setExecutable(true, false)).isTrue();
 
         int exitCode = bench(
-                "--peers=table-jdbc,throughline,objects,table,near,jdbc",
+                "--peers=table-jdbc,throughline,objects,table,near,jdbc,embedded",
                 "--same-members",
                 "--workloads=put-1ms,mixed",
                 "--rounds=2",
@@ -126,9 +126,12 @@ final class BenchCommandTest {
                 .contains(
                         "Objects under long keys reach",
                         "Rows of ten columns reach",
+                        "The Near Cache reaches",
                         "times the rate of jdbc",
-                        "Proven in 6 of 6 turns",
-                        "18,000 rows compared");
+                        "The embedded member reaches",
+                        "client includes one of the members",
+                        "Proven in 7 of 7 turns",
+                        "21,000 rows compared");
     }
 
     @Test
@@ -214,6 +217,7 @@ final class BenchCommandTest {
             --workloads=put-all-1000 --keys=3000          | at least 4000 for put-all-1000
             --workloads=freeze,put                        | Run it alone
             --workloads=freeze --peers=jdbc               | Leave jdbc out
+            --workloads=freeze --peers=embedded           | Leave embedded out
             --chart=freeze.svg                            | --chart needs --workloads freeze
             --zipf-rate=0                                 | --zipf-rate is 20 to
             --keys=100                                    | --keys is at least twice --in-flight

@@ -1,7 +1,8 @@
 package io.throughline.bench.compare.cost;
 
 /**
- * Counters at one moment; subtract two for what happened in between.
+ * Counters at one moment; subtract two for what happened in between. An embedded member's costs count as the load generator's, and
+ * its grid reports no batches, hits or misses.
  *
  * @param client processor seconds of the load generator
  * @param members processor seconds of the members

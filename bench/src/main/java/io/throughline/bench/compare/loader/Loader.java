@@ -87,10 +87,11 @@ final class Loader implements AutoCloseable {
             case OTHER_PER_SHARD -> new MapClient(ofOtherGrid(), shardOf());
             case TABLE_JSON -> new MapClient(List.of(customersAsJson()), key -> 0);
             case TABLE_RECORDS -> new MapClient(List.of(customersAsRecords()), key -> 0);
-            case JDBC, BATCHES, LOOK_ASIDE, TABLE_JDBC -> null;
+            case MEMBER, JDBC, BATCHES, LOOK_ASIDE, TABLE_JDBC -> null;
         };
         this.blocking = switch (setup.peer().access()) {
             case MAP, RESILIENT, OBJECTS, MAP_PER_SHARD, OTHER_PER_SHARD, TABLE_JSON, TABLE_RECORDS -> null;
+            case MEMBER -> embeddedMember();
             case TABLE_JDBC -> customersByJdbc();
             case JDBC -> new JdbcClient(pools(setup.connections()), rows(), setup.connections());
             case BATCHES -> new BatchClient(pools(LANES * shards()), rows(), LANES);
@@ -116,6 +117,12 @@ final class Loader implements AutoCloseable {
         return names.stream()
                 .<AsyncMap>map(name -> new HazelcastMap(client.getMap(name), waiting))
                 .toList();
+    }
+
+    private BlockingClient embeddedMember() {
+        EmbeddedMember member = EmbeddedMember.join(setup);
+        open.add(member);
+        return member;
     }
 
     private AsyncMap resilient() {

@@ -31,6 +31,11 @@ public enum Peer {
     PLAIN("Throughline with semantics: plain, as the maps of --drop-in have", Grid.THROUGHLINE, Access.MAP),
     KEPT("Throughline with outside-writes: seen-at-once and keep-for: 6h", Grid.THROUGHLINE, Access.MAP),
     NEAR("Throughline with a Near Cache in the client, which has room for all keys", Grid.THROUGHLINE, Access.MAP),
+    EMBEDDED(
+            "Throughline called inside one of its three members. Only that member's third of the keys is local,"
+                    + " and its costs count as the client's",
+            Grid.THROUGHLINE,
+            Access.MEMBER),
     RIGHTS("Throughline that checks an ordinary user's rights, without any TLS", Grid.THROUGHLINE, Access.MAP),
     SECURE("Throughline that checks those rights, with TLS for clients and members", Grid.THROUGHLINE, Access.MAP),
     MAPSTORE(
@@ -80,6 +85,8 @@ public enum Peer {
     public enum Access {
         MAP,
         RESILIENT,
+        /** The load generator is a member, and calls its own map. */
+        MEMBER,
         /** A map with {@code key-format: long} and {@code value-format: any}. */
         OBJECTS,
         /** A client that chooses between two maps, one for each shard: a store that knows one database only. */
@@ -198,7 +205,7 @@ public enum Peer {
 
     /** Whether it is a second grid of Throughline's. Two grids in one database would fence each other. */
     public boolean hasOwnDatabase() {
-        return this == STANDBYS || this == BASELINE || hasLogins();
+        return this == STANDBYS || this == BASELINE || this == EMBEDDED || hasLogins();
     }
 
     public boolean hasLogins() {

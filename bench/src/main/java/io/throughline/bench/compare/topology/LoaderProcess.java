@@ -6,6 +6,7 @@ import io.throughline.bench.compare.loader.LoaderSetup;
 import io.throughline.bench.compare.loader.ProofReport;
 import io.throughline.bench.compare.loader.StepOrder;
 import io.throughline.bench.compare.loader.StepReport;
+import io.throughline.bench.compare.peers.Peer;
 import io.throughline.mapstore.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,11 +35,23 @@ public final class LoaderProcess implements AutoCloseable {
      *
      * @throws io.throughline.cli.terminal.CommandFailed if it ended instead or took too long, here and below
      */
-    public static LoaderProcess start(LoaderSetup setup, ClassPaths classPaths, Path folder) {
+    public static LoaderProcess start(LoaderSetup setup, Members.Place place) {
+        // An embedded member has the same threads and heap as the other members.
+        return setup.peer() == Peer.EMBEDDED
+                ? start(setup, place.classPaths(), place.folder(), place.flags(), place.heap())
+                : start(setup, place.classPaths(), place.folder());
+    }
+
+    static LoaderProcess start(LoaderSetup setup, ClassPaths classPaths, Path folder) {
+        return start(setup, classPaths, folder, PeerFlags.of(setup.peer()), HEAP);
+    }
+
+    private static LoaderProcess start(
+            LoaderSetup setup, ClassPaths classPaths, Path folder, List<String> flags, String heap) {
         LoaderProcess loader = new LoaderProcess(ChildJvm.start(
-                PeerFlags.of(setup.peer()),
+                flags,
                 classPaths.ofLoader(setup.peer()),
-                HEAP,
+                heap,
                 LoaderMain.class,
                 List.of(),
                 folder.resolve("load-" + setup.peer().id() + ".log")));

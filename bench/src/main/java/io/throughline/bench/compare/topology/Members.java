@@ -98,7 +98,9 @@ public final class Members implements AutoCloseable {
     /** As {@code ./grid up} does: the first alone, the others once it has joined. */
     private void startThroughline(Peer peer, Place place) {
         List<MemberProcess> processes = new ArrayList<>();
-        for (int member = 0; member < place.addresses().size(); member++) {
+        // An embedded member joins later, at the last address.
+        int count = place.addresses().size() - (peer == Peer.EMBEDDED ? 1 : 0);
+        for (int member = 0; member < count; member++) {
             String name = peer.id() + "-" + (member + 1);
             MemberProcessBuilder builder = MemberProcess.builder(config)
                     .classPath(place.classPaths().ofMember(peer).stream()
