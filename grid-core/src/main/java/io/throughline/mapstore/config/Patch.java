@@ -222,7 +222,7 @@ public enum Patch {
     PROMPT_MIGRATIONS(
             Kind.SPEED_UP,
             LackedBy.BOTH,
-            "Announces each finished migration at once.",
+            "Announces each finished migration at once, and lets a new master promote backups without a pause.",
             "Migrations are announced in groups of ten, so migrating partitions stand still for longer."),
     HEAP_LIMITS(
             Kind.FEATURE,

@@ -133,7 +133,7 @@ public final class PatchedNode extends DefaultNodeContext {
                 transport.start(node);
             }
             if (announcesMigrations) {
-                node.partitionService.addLocalMigrationListener(new PromptMigrations(node));
+                states.install(() -> PromptMigrations.putInto(node), Patch.PROMPT_MIGRATIONS);
             }
         }
 

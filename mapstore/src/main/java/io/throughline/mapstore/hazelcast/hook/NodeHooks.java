@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.hook;
 
+import com.hazelcast.internal.partition.impl.MigrationManagerImpl;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
@@ -38,6 +39,13 @@ public final class NodeHooks {
             throws ReflectiveOperationException {
         PrivateFields.handle(ClusterServiceImpl.class, "masterAddress", Address.class)
                 .compareAndSet(cluster, (Address) null, master);
+    }
+
+    /** Sets how long the migration thread sleeps before it looks again whether migrations are still paused. */
+    public static void setMigrationSleep(Node node, long millis) throws ReflectiveOperationException {
+        Object thread = PrivateFields.get(
+                MigrationManagerImpl.class, "migrationThread", node.partitionService.getMigrationManager());
+        PrivateFields.set(thread.getClass(), "sleepTime", thread, millis);
     }
 
     /** Replaces the addresses that the joiner skips when it searches for other clusters. */
