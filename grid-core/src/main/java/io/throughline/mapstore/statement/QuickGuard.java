@@ -55,6 +55,7 @@ public final class QuickGuard implements Guard {
     private static final Duration SHORT_COMMIT = Duration.ofMillis(100);
 
     private final CommitGuard full;
+    private final String after;
     private final Set<String> plain = new HashSet<>();
     private final Set<String> moving = new HashSet<>();
 
@@ -68,6 +69,9 @@ public final class QuickGuard implements Guard {
 
     public QuickGuard(CommitGuard full) {
         this.full = full;
+        this.after = full.durability() == Durability.STANDBYS
+                ? "SELECT " + full.inForce() + ", pid, flush_lsn" + CommitGuard.QUORUM
+                : full.after();
     }
 
     /** Returns the guard for a batch that is about to be sent: this one if it knows enough, and otherwise the full one. */
@@ -169,9 +173,7 @@ public final class QuickGuard implements Guard {
 
     @Override
     public String after() {
-        return full.durability() == Durability.STANDBYS
-                ? "SELECT " + full.inForce() + ", pid, flush_lsn" + CommitGuard.QUORUM
-                : full.after();
+        return after;
     }
 
     @Override

@@ -39,6 +39,10 @@ final class LeaseGate extends SplitBrainProtectionServiceImpl {
     /** Hazelcast also calls this before each step of an operation. That operation has arrived under the lease, and may go on. */
     @Override
     public void ensureNoSplitBrain(Operation operation) {
+        // Hazelcast protects no others, such as backups, but would look up their map's protection first.
+        if (!(operation instanceof ReadonlyOperation || operation instanceof MutatingOperation)) {
+            return;
+        }
         hazelcasts.ensureNoSplitBrain(operation);
         if (!lease.isHeld()
                 && !StepRunner.isStepRunnerCurrentlyExecutingOnPartitionThread()
@@ -57,7 +61,6 @@ final class LeaseGate extends SplitBrainProtectionServiceImpl {
 
     private boolean isProtected(Operation operation) {
         if (!(operation instanceof NamedOperation named)
-                || !(operation instanceof ReadonlyOperation || operation instanceof MutatingOperation)
                 || (operation instanceof SplitBrainProtectionCheckAwareOperation aware
                         && !aware.shouldCheckSplitBrainProtection())) {
             return false;

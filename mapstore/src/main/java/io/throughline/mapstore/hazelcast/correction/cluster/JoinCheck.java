@@ -48,6 +48,9 @@ public final class JoinCheck implements InvocationHandler {
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        if (method.getName().equals("isStartCompleted")) {
+            return own.isStartCompleted(); // Each backup asks this, so it is spared the reflection.
+        }
         if (arguments != null && arguments.length == 1 && arguments[0] instanceof JoinRequest request) {
             String refusal = members.answer(
                     new GridMembers.Applicant(request.getAddress(), request.getAttributes(), request.isLiteMember()),
