@@ -246,8 +246,7 @@ class ConsoleTest {
     private HttpResponse<String> get(int number, String path) {
         URI uri = grid.member(number).healthUrl().resolve(path);
         try {
-            return http.send(
-                    HttpRequest.newBuilder(uri).timeout(PATIENCE).build(), BodyHandlers.ofString());
+            return http.send(HttpRequest.newBuilder(uri).timeout(PATIENCE).build(), BodyHandlers.ofString());
         } catch (IOException e) {
             throw new AssertionError(e);
         } catch (InterruptedException e) {

@@ -7,11 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.map.IMap;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionException;
 import io.throughline.localmembers.MemberProcess;
-import io.throughline.mapstore.common.Deadline;
 import io.throughline.member.HeldKey;
 import io.throughline.member.SharedGrid;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -146,7 +143,8 @@ class KilledMembersTest {
         kv.evictAll();
         keys.forEach(key -> kv.set(key, "v", 5, TimeUnit.MINUTES));
         // With one backup replica, it would lack about a third.
-        await().untilAsserted(() -> assertThat(entriesOf(3, "owned") + entriesOf(3, "backup")).isEqualTo(keys.size()));
+        await().untilAsserted(() ->
+                assertThat(entriesOf(3, "owned") + entriesOf(3, "backup")).isEqualTo(keys.size()));
         double loadsBefore = loadsOf(3);
         // An excuse from an earlier test's stall would make member 3 drop its copies.
         grid.shards().shards().forEach(shard -> grid.sql(shard.name()).update("DELETE FROM throughline.backup_claim"));

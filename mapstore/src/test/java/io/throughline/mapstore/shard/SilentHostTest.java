@@ -166,7 +166,8 @@ class SilentHostTest {
     @Test
     void a_pool_sees_no_failed_attempt_during_a_failover_and_still_names_the_reason() throws SQLException {
         MeterRegistry meters = new SimpleMeterRegistry();
-        try (ShardPool pool = new ShardPool("shard-1", primary(BEYOND_PATIENCE, Tls.DISABLE, successor), 1, 1, SECOND, meters)) {
+        try (ShardPool pool =
+                new ShardPool("shard-1", primary(BEYOND_PATIENCE, Tls.DISABLE, successor), 1, 1, SECOND, meters)) {
             await().until(() -> logins.get() >= 4);
             assertThatThrownBy(pool::connect).cause().hasMessageContaining(successor + " is a standby");
             assertThat(meters.get("hikaricp.connections.creation").timer().count())
@@ -192,7 +193,7 @@ class SilentHostTest {
         pool.close();
 
         await().until(() -> Thread.getAllStackTraces().keySet().stream()
-                        .noneMatch(thread -> thread.getName().startsWith("never-promoted")));
+                .noneMatch(thread -> thread.getName().startsWith("never-promoted")));
     }
 
     @Test

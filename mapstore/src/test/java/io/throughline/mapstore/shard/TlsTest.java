@@ -189,12 +189,7 @@ class TlsTest {
                 config.database().name(), config.database().credentials(), config.connections(), "test");
         Node primary = shards.shard("shard-1").primary();
         try (ShardPool pool = new ShardPool(
-                "shard-1",
-                connections.primaryOf(config.shards().get(0)),
-                1,
-                1,
-                PATIENCE,
-                new SimpleMeterRegistry())) {
+                "shard-1", connections.primaryOf(config.shards().get(0)), 1, 1, PATIENCE, new SimpleMeterRegistry())) {
             ShardConnection connection = pool.connect();
             shards.pause(primary);
             CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(() -> writeMuch(connection), THREAD);
