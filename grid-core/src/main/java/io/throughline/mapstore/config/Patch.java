@@ -222,8 +222,8 @@ public enum Patch {
     PROMPT_MIGRATIONS(
             Kind.SPEED_UP,
             LackedBy.BOTH,
-            "Announces each finished migration at once, and lets a new master promote backups without a pause.",
-            "Migrations are announced in groups of ten, so migrating partitions stand still for longer."),
+            "Announces each finished migration at once, and promotes the backups of a lost member without a pause.",
+            "Migrations are announced in groups of ten, so migrating partitions stand still for longer. A promotion can wait 3 s."),
     HEAP_LIMITS(
             Kind.FEATURE,
             LackedBy.ENTERPRISE,

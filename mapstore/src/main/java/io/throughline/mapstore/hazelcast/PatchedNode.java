@@ -34,6 +34,7 @@ import io.throughline.mapstore.hazelcast.shared.PatchStates;
 import io.throughline.mapstore.hazelcast.speedup.BackupAcks;
 import io.throughline.mapstore.hazelcast.speedup.CoalescingChannel;
 import io.throughline.mapstore.hazelcast.speedup.PromptMigrations;
+import io.throughline.mapstore.hazelcast.speedup.PromptPromotions;
 import io.throughline.mapstore.hazelcast.speedup.WriteCoalescer;
 import io.throughline.mapstore.hazelcast.transport.JoinAttempts;
 import io.throughline.mapstore.hazelcast.transport.Transport;
@@ -91,6 +92,7 @@ public final class PatchedNode extends DefaultNodeContext {
         WriteCoalescer coalescer = node.getNodeEngine().getServiceOrNull(WriteCoalescer.SERVICE_NAME);
         if (coalescer != null) {
             coalescer.checkProgress();
+            ForgottenMaster.restore(node);
         }
     }
 
@@ -133,7 +135,8 @@ public final class PatchedNode extends DefaultNodeContext {
                 transport.start(node);
             }
             if (announcesMigrations) {
-                states.install(() -> PromptMigrations.putInto(node), Patch.PROMPT_MIGRATIONS);
+                node.partitionService.addLocalMigrationListener(new PromptMigrations(node));
+                states.install(() -> PromptPromotions.putInto(node), Patch.PROMPT_MIGRATIONS);
             }
         }
 
@@ -145,7 +148,6 @@ public final class PatchedNode extends DefaultNodeContext {
 
         @Override
         public void afterStart() {
-            ForgottenMaster.restore(node);
             joinAttempts.end();
             super.afterStart();
         }

@@ -1,15 +1,16 @@
 package io.throughline.mapstore.hazelcast.hook;
 
-import com.hazelcast.internal.partition.impl.MigrationManagerImpl;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
 import com.hazelcast.internal.cluster.impl.AbstractJoiner;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.networking.Channel;
+import com.hazelcast.internal.partition.impl.MigrationManagerImpl;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.internal.server.tcp.TcpServerConnection;
 import com.hazelcast.internal.util.executor.ManagedExecutorService;
+import com.hazelcast.internal.util.scheduler.CoalescingDelayedTrigger;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import com.hazelcast.splitbrainprotection.impl.SplitBrainProtectionServiceImpl;
@@ -41,11 +42,16 @@ public final class NodeHooks {
                 .compareAndSet(cluster, (Address) null, master);
     }
 
-    /** Sets how long the migration thread sleeps before it looks again whether migrations are still paused. */
-    public static void setMigrationSleep(Node node, long millis) throws ReflectiveOperationException {
-        Object thread = PrivateFields.get(
-                MigrationManagerImpl.class, "migrationThread", node.partitionService.getMigrationManager());
-        PrivateFields.set(thread.getClass(), "sleepTime", thread, millis);
+    /**
+     * @param resumption ends the pause after a failed migration
+     * @param sleepMillis how often the migration thread looks whether a pause has ended
+     */
+    public static void replaceMigrationPauses(Node node, CoalescingDelayedTrigger resumption, long sleepMillis)
+            throws ReflectiveOperationException {
+        Object migrations = node.partitionService.getMigrationManager();
+        Object thread = PrivateFields.get(MigrationManagerImpl.class, "migrationThread", migrations);
+        PrivateFields.set(thread.getClass(), "sleepTime", thread, sleepMillis);
+        PrivateFields.set(MigrationManagerImpl.class, "delayedResumeMigrationTrigger", migrations, resumption);
     }
 
     /** Replaces the addresses that the joiner skips when it searches for other clusters. */

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.speedup;
 
-import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.internal.partition.impl.MigrationManagerImpl;
 import com.hazelcast.partition.MigrationListener;
@@ -12,28 +11,17 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes the master announce each migration as soon as it has finished. Hazelcast waits until it has ten (5.7.0, {@code
- * MigrationManagerImpl}), and a partition's owner refuses every operation until the announcement arrives.
- *
- * <p>A member also pauses its migrations while it becomes the master. Its {@code MigrationThread} would then sleep for 250 ms before it
- * promotes the old master's backups. Thread-safe.
+ * MigrationManagerImpl}), and a partition's owner refuses every operation until the announcement arrives. Thread-safe.
  */
 public final class PromptMigrations implements MigrationListener {
 
     private static final Logger log = LoggerFactory.getLogger(PromptMigrations.class);
 
-    private static final long SLEEP_MILLIS = 10;
-
     private final Node node;
     private volatile boolean warned;
 
-    private PromptMigrations(Node node) {
+    public PromptMigrations(Node node) {
         this.node = node;
-    }
-
-    /** @throws ReflectiveOperationException if this Hazelcast has other fields or methods */
-    public static void putInto(Node node) throws ReflectiveOperationException {
-        NodeHooks.setMigrationSleep(node, SLEEP_MILLIS);
-        node.partitionService.addLocalMigrationListener(new PromptMigrations(node));
     }
 
     /** @throws ReflectiveOperationException if this Hazelcast has other methods */

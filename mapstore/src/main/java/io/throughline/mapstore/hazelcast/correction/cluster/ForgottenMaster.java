@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives a new member its master back. {@code TcpIpJoiner} (5.7.0) forgets the master after {@code connection-timeout-seconds}. If the join
  * succeeds at that moment, {@code setMasterAddressToJoin} warns that it cannot do that, and does it anyway. The member then refuses every
- * migration, until the others drop it about a minute later. Stateless.
+ * migration, until the next member list makes the master drop it. Stateless.
  */
 public final class ForgottenMaster {
 
@@ -18,13 +18,16 @@ public final class ForgottenMaster {
 
     private ForgottenMaster() {}
 
-    /** To be called when the joiner has returned. The master is the oldest member. */
+    /** To be called some times a second, because the joiner can go on waiting for connections. The master is the oldest member. */
     public static void restore(Node node) {
         ClusterServiceImpl cluster = node.getClusterService();
         if (!node.isRunning() || !cluster.isJoined() || cluster.getMasterAddress() != null) {
             return;
         }
-        Address oldest = cluster.getMembers().iterator().next().getAddress();
+        cluster.getMembers().stream().findFirst().ifPresent(oldest -> setMaster(cluster, oldest.getAddress()));
+    }
+
+    private static void setMaster(ClusterServiceImpl cluster, Address oldest) {
         try {
             NodeHooks.setMasterIfAbsent(cluster, oldest);
         } catch (ReflectiveOperationException unknown) {

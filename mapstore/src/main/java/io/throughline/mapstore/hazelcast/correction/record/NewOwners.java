@@ -7,6 +7,7 @@ import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventServiceImpl;
 import com.hazelcast.spi.impl.eventservice.impl.EventServiceSegment;
 import io.throughline.mapstore.hazelcast.lease.MemberLease;
+import io.throughline.mapstore.hazelcast.shared.PartitionOwners;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,9 +44,18 @@ final class NewOwners {
         this.engine = engine;
     }
 
-    /** To be asked on the partition's owner. */
+    /**
+     * To be asked on the partition's owner.
+     *
+     * @throws IllegalStateException which fails the migration, if a promotion is due. The master promotes nobody while a migration waits or
+     *     runs ({@code MigrationPlanTask.waitOngoingMigrations}), and plans this one again afterwards.
+     */
     boolean mustWait(MigrationInfo migration, long nowNanos) {
-        if (MemberLease.of(engine).hasExpelledWithin(CATCH_UP) && allHaveOwners()) {
+        if (PartitionOwners.isPromotionDue(engine.getNode())) {
+            throw new IllegalStateException(
+                    "This migration is put off until the backups of a lost member have been promoted.");
+        }
+        if (MemberLease.of(engine).hasExpelledWithin(CATCH_UP)) {
             return true;
         }
         PartitionReplica destination = migration.getDestination();
@@ -53,13 +63,6 @@ final class NewOwners {
                 && ownsNothing(destination)
                 && clientsListen()
                 && nowNanos - firstOffer(destination.uuid(), nowNanos) < WAIT_NANOS;
-    }
-
-    /** The master promotes nobody while a migration is under way ({@code MigrationPlanTask.waitOngoingMigrations}), so that one must end. */
-    private boolean allHaveOwners() {
-        return Stream.of(engine.getNode().partitionService.getInternalPartitions())
-                .map(partition -> partition.getOwnerReplicaOrNull())
-                .allMatch(owner -> owner != null && engine.getClusterService().getMember(owner.uuid()) != null);
     }
 
     private boolean ownsNothing(PartitionReplica member) {

@@ -1,7 +1,9 @@
 package io.throughline.mapstore.hazelcast.correction.cluster;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.instance.impl.Node;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -20,12 +22,11 @@ class ForgottenMasterTest {
         try (EmbeddedGrid grid = EmbeddedGrid.start(database, 2)) {
             Node first = Partitions.engine(grid.member(0)).getNode();
             Node second = Partitions.engine(grid.member(1)).getNode();
+            Address master = first.getMasterAddress();
             Node younger = first.isMaster() ? second : first;
             younger.getClusterService().setMasterAddressToJoin(null);
 
-            younger.getNodeExtension().afterStart();
-
-            assertThat(second.getMasterAddress()).isEqualTo(first.getMasterAddress());
+            await().untilAsserted(() -> assertThat(younger.getMasterAddress()).isEqualTo(master));
             grid.kv().set("key", "value");
             grid.awaitSafe();
         }
