@@ -148,6 +148,7 @@ public final class PatchedNode extends DefaultNodeContext {
 
         @Override
         public void afterStart() {
+            ForgottenMaster.restore(node);
             joinAttempts.end();
             super.afterStart();
         }

@@ -8,10 +8,10 @@ public final class PartitionOwners {
 
     private PartitionOwners() {}
 
-    /** Tells whether the owner of a partition has left the cluster, and no backup has taken its place yet. */
+    /** Tells whether the table names an owner that has left. A partition without any owner is being promoted already. */
     public static boolean isPromotionDue(Node node) {
         return Stream.of(node.partitionService.getInternalPartitions())
                 .map(partition -> partition.getOwnerReplicaOrNull())
-                .anyMatch(owner -> owner == null || node.getClusterService().getMember(owner.uuid()) == null);
+                .anyMatch(owner -> owner != null && node.getClusterService().getMember(owner.uuid()) == null);
     }
 }

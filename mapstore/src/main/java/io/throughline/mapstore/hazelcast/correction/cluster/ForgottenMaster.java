@@ -18,7 +18,7 @@ public final class ForgottenMaster {
 
     private ForgottenMaster() {}
 
-    /** To be called some times a second, because the joiner can go on waiting for connections. The master is the oldest member. */
+    /** To be called after the start, and some times a second, because the joiner can go on waiting. The master is the oldest member. */
     public static void restore(Node node) {
         ClusterServiceImpl cluster = node.getClusterService();
         if (!node.isRunning() || !cluster.isJoined() || cluster.getMasterAddress() != null) {

@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.internal.partition.MigrationInfo;
 import com.hazelcast.internal.partition.PartitionReplica;
 import com.hazelcast.map.impl.MapService;
@@ -51,7 +52,9 @@ final class NewOwners {
      *     runs ({@code MigrationPlanTask.waitOngoingMigrations}), and plans this one again afterwards.
      */
     boolean mustWait(MigrationInfo migration, long nowNanos) {
-        if (PartitionOwners.isPromotionDue(engine.getNode())) {
+        // A stock master, or one of release 0.4.0, would pause for 3 s after the failure.
+        Member master = engine.getClusterService().getMember(migration.getMaster());
+        if (master != null && MemberLease.beats(master) && PartitionOwners.isPromotionDue(engine.getNode())) {
             throw new IllegalStateException(
                     "This migration is put off until the backups of a lost member have been promoted.");
         }
