@@ -76,9 +76,14 @@ public final class Membership {
         return hazelcast.getLifecycleService().isRunning() && (majority == 1 || minimumIsThere());
     }
 
-    /** An expelled member that resumes hears a majority for some seconds more, and must not fence its successors. */
+    /**
+     * An expelled member that resumes hears a majority for some seconds more, and must not fence its successors. A member whose clock has
+     * jumped ignores the others' heartbeats, and drops them all while their beats still renew its lease. So its list must have a majority too.
+     */
     boolean mayFence() {
-        return hearsMajority() && holdsLease.getAsBoolean();
+        return hearsMajority()
+                && holdsLease.getAsBoolean()
+                && (majority == 1 || dataMembers().size() >= majority);
     }
 
     private boolean minimumIsThere() {

@@ -1,8 +1,10 @@
 package io.throughline.mapstore.writer;
 
+import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.config.Config;
+import com.hazelcast.config.SplitBrainProtectionConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,22 @@ class MembershipTest {
         member.shutdown();
 
         assertThat(membership.hearsMajority()).isFalse();
+    }
+
+    /** The function stands for a verdict that is a moment old, and so does the lease. */
+    @Test
+    void a_member_that_has_just_dropped_all_others_fences_no_one() {
+        HazelcastInstance member = Hazelcast.newHazelcastInstance(
+                alone().addSplitBrainProtectionConfig(new SplitBrainProtectionConfig(Membership.MAJORITY, true, 2)
+                        .setFunctionImplementation(members -> true)));
+        try {
+            Membership membership = new Membership(member, 2, () -> true);
+            await().until(membership::hearsMajority);
+
+            assertThat(membership.mayFence()).isFalse();
+        } finally {
+            member.shutdown();
+        }
     }
 
     private static Config alone() {
