@@ -134,12 +134,6 @@ public final class GridMember {
             return member;
         } catch (RuntimeException | Error e) {
             grid.close();
-            if (endedByItself.getNow(ExitCode.UNEXPECTED) == ExitCode.FENCED) {
-                throw new MemberStartException(
-                        ExitCode.FENCED,
-                        "fenced: the other members dropped this one while it started. Their logs say why. Start it again",
-                        e);
-            }
             throw e;
         }
     }
