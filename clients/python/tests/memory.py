@@ -13,6 +13,20 @@ def is_held(map: BlockingMap, key: str) -> bool:
     return bool(map.key_set(sql(f"__key = '{key}'")))
 
 
+def may_have_expired(since: float) -> bool:
+    """Whether an entry that got the map's TTL after this moment may be gone by now. Hazelcast keeps time in whole seconds."""
+    return time.monotonic() - since >= TTL_SECONDS - 1
+
+
+def assert_cached(map: BlockingMap, key: str, value: str, since: float) -> None:
+    """Memory holds the value with the map's TTL. The entry may be missing only if that time has passed."""
+    view = map.get_entry_view(key)
+    if view is None:
+        assert may_have_expired(since), f"{key} is not in memory"
+    else:
+        assert (view.value, view.ttl) == (value, TTL_SECONDS * 1000)
+
+
 def await_gone(map: BlockingMap, key: str, end: float | None = None) -> None:
     """Fails if a query that began after the entry's end still finds it. A slow machine only makes the queries later."""
     asked = time.monotonic()

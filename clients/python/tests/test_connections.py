@@ -13,6 +13,7 @@ import pytest
 import throughline
 from conftest import Open, changed_settings, fresh_key_where
 from grid_under_test import GridUnderTest
+from patience import direct_timeout_only_if
 from shards import Shards
 from tcp_proxy import TcpProxy
 from throughline import Decision
@@ -75,7 +76,10 @@ def test_a_server_on_ipv6_is_reached_and_named_in_brackets(open_resilient: Open,
         assert map.put_if_absent(key, "written") == Decision(True, None)
     with TcpProxy(grid.standby_addresses["shard-1"][0], ipv6=True) as standby:
         map = open_resilient(shards=with_hosts(grid, standby.address), **IMPATIENT).map("kv")
-        with pytest.raises(throughline.RefusedError, match=r"\[::1\]:\d+: is a standby or read-only"):
+        with (
+            direct_timeout_only_if(lambda failure: "is a standby" in failure),
+            pytest.raises(throughline.RefusedError, match=r"\[::1\]:\d+: is a standby or read-only"),
+        ):
             map.put_if_absent(key, "refused")
 
 

@@ -6,7 +6,7 @@ from concurrent.futures import Future
 from contextlib import closing
 from dataclasses import dataclass, replace
 from typing import Callable, Iterator
-from unittest.mock import Mock
+from unittest.mock import Mock, patch
 
 import psycopg
 import pytest
@@ -171,11 +171,28 @@ def test_the_server_notices_soon_that_a_client_has_vanished(shard: DirectShard):
 
 
 def test_an_answer_that_keeps_coming_may_take_longer_than_a_silence(settings: Settings):
-    """As large values do on a slow line."""
-    with closing(DirectShard(replace(settings, socket_timeout=1), SHARD)) as shard:
-        with shard._pool.connection() as connection:
-            rows = connection.execute("SELECT repeat('x', 100000), pg_sleep(0.1) FROM generate_series(1, 15)").fetchall()
-    assert len(rows) == 15
+    """As large values do on a slow line. The clock moves only when bytes arrive, so no silence lasts longer than 0.6 s."""
+    now = time.monotonic()
+
+    def slowly(exchange):
+        nonlocal now
+        ready = None
+        try:
+            while True:
+                ready = yield exchange.send(ready)
+                now += 0.6 if ready else 0
+        except StopIteration as done:
+            return done.value
+
+    with (
+        patch("throughline.silence.time", Mock(monotonic=lambda: now)),
+        closing(DirectShard(replace(settings, socket_timeout=1), SHARD)) as shard,
+        shard._pool.connection() as connection,
+    ):
+        wait = connection.wait
+        with patch.object(connection, "wait", lambda exchange: wait(slowly(exchange))):
+            rows = connection.execute("SELECT repeat('x', 100000), pg_sleep(0.25) FROM generate_series(1, 5)").fetchall()
+    assert len(rows) == 5
 
 
 def test_a_row_remembers_its_last_four_operations_and_when_it_took_them(row: Row, shards: Shards):

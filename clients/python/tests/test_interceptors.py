@@ -1,7 +1,10 @@
 """A map that is marked as having interceptors. Members set that mark in SerializedMapsTest of grid-client."""
 
+import time
+
 import pytest
 from conftest import PATIENT, fresh_key
+from memory import assert_cached
 from throughline import Decision, Reading, RefusedError, ServedBy
 
 
@@ -23,8 +26,9 @@ def test_members_serve_every_value(open_resilient, kv, key):
     map.remove(key)
     assert map.get(key) == Reading(None, ServedBy.SHARD)
 
+    sent = time.monotonic()
     assert map.put_if_absent(key, "one") == Decision(True, None)
-    assert kv.get_entry_view(key).value == "one"  # A direct write would have evicted it.
+    assert_cached(kv, key, "one", since=sent)  # A direct write would have evicted it.
     assert map.put_if_absent(key, "two") == Decision(False, "one")
     assert map.replace(key, "other", "two") == Decision(False, "one")
     assert map.replace(key, "one", "two") == Decision(True, None)

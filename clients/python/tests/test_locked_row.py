@@ -11,7 +11,7 @@ import pytest
 import throughline
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
-from patience import PATIENCE, latency_bound
+from patience import PATIENCE, direct_timeout_only_if, latency_bound, no_direct_timeout
 from shards import Shards
 from throughline import ServedBy
 
@@ -101,9 +101,10 @@ def test_a_read_of_a_table_that_stays_locked_fails_in_time(
 ):
     resilient = open_resilient(connections={"socket-timeout": "1s"}, fallback={"direct-timeout": "2s", "overlay": "1m"})
     keys = [fresh_key_where(lambda key: shards.owner(key) == "shard-1") for _ in range(8)]
-    for key in keys:
-        assert resilient.map("kv").put_if_absent(key, "v").applied
-    with grid.connect("shard-1") as psql, psql.transaction():
+    with no_direct_timeout():
+        for key in keys:
+            assert resilient.map("kv").put_if_absent(key, "v").applied
+    with grid.connect("shard-1") as psql, psql.transaction(), direct_timeout_only_if(lambda failure: "due to lock" in failure):
         psql.execute(LOCK)
         for each in [begin(resilient, "kv", "get", key) for key in keys]:
             with pytest.raises(throughline.RefusedError) as refused:

@@ -1,5 +1,6 @@
 """A direct write whose answer is lost is sent again, and takes effect once."""
 
+import time
 from concurrent.futures import ThreadPoolExecutor
 from queue import SimpleQueue
 from typing import Any, Callable, Iterator
@@ -14,7 +15,7 @@ from throughline.failures import Patience
 from conftest import Open, fresh_key_where
 from grid_under_test import GridUnderTest
 from memory import await_gone
-from patience import PATIENCE
+from patience import PATIENCE, direct_timeout_only_if, no_direct_timeout
 from shards import Shards
 from tcp_proxy import TcpProxy
 
@@ -91,9 +92,10 @@ def test_a_write_that_is_never_answered_is_unknown_and_one_never_sent_is_refused
     map = open_resilient(
         shards=hosts, connections={"socket-timeout": "1s"}, fallback={"direct-timeout": "2s"}
     ).map("kv")
-    map.remove(key)
-    proxy.lose_the_answer_to(key.encode())
-    with pytest.raises(throughline.UnknownOutcomeError) as unknown:
+    with no_direct_timeout():
+        map.remove(key)
+    lost = proxy.lose_the_answer_to(key.encode())
+    with direct_timeout_only_if(lambda _: lost.is_set()), pytest.raises(throughline.UnknownOutcomeError) as unknown:
         map.put_if_absent(key, "may be there")
     assert unknown.value.code == "WRITE_TIMEOUT"
     assert "the shard did not answer within 2000 ms (fallback.direct-timeout); the last failure: " in str(unknown.value)
@@ -104,7 +106,8 @@ def test_a_write_that_is_never_answered_is_unknown_and_one_never_sent_is_refused
     assert refused.value.code == "SHARD_UNAVAILABLE"
     assert shards.value("kv", key) == "may be there"
     proxy.heal()
-    assert map.get(key).value == "may be there"
+    with no_direct_timeout():
+        assert map.get(key).value == "may be there"
 
 
 @pytest.fixture
@@ -174,12 +177,16 @@ def test_of_all_connections_to_a_lost_primary_one_alone_is_waited_for(
 ):
     hosts = {name: {"hosts": [address]} for name, address in grid.primary_addresses.items()}
     hosts["shard-1"]["hosts"] = [proxy.address]
-    resilient = open_resilient(shards=hosts, connections={"socket-timeout": "1s"}, fallback={"direct-timeout": "3s"})
-    pool = resilient._fallbacks.shards["shard-1"]._pool
-    for connection in [pool.getconn() for _ in range(4)]:
-        pool.putconn(connection)
+    resilient = open_resilient(shards=hosts, connections={"socket-timeout": "1s"})
+    shard = resilient._fallbacks.shards["shard-1"]
+    for connection in [shard._pool.getconn(PATIENCE) for _ in range(4)]:
+        shard._pool.putconn(connection)
     proxy.fall_silent()
-    assert resilient.map("kv").put_if_absent(key, "v") == Decision(True, None)
+    silent_since = time.monotonic()
+    with no_direct_timeout(), patch.object(shard, "after", wraps=shard.after) as after_failure:
+        assert resilient.map("kv").put_if_absent(key, "v") == Decision(True, None)
+    failed = {call.args[0] for call in after_failure.call_args_list}
+    assert sum(connection.opened < silent_since for connection in failed) == 1
 
 
 def test_hosts_that_lead_to_another_shard_are_noticed(open_resilient: Open, grid: GridUnderTest, key: str, shards: Shards):
@@ -189,6 +196,9 @@ def test_hosts_that_lead_to_another_shard_are_noticed(open_resilient: Open, grid
         connections={"socket-timeout": "1s"},
         fallback={"direct-timeout": "2s"},
     ).map("kv")
-    with pytest.raises(throughline.RefusedError, match="the hosts of shard-1 lead to shard-2; correct shards.shard-1.hosts"):
+    with (
+        direct_timeout_only_if(lambda failure: "lead to shard-2" in failure),
+        pytest.raises(throughline.RefusedError, match="the hosts of shard-1 lead to shard-2; correct shards.shard-1.hosts"),
+    ):
         map.remove(key)
     shards.assert_no_row("kv", key)

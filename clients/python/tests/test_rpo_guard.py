@@ -177,7 +177,7 @@ def test_a_commit_that_waits_longer_than_the_socket_timeout_is_sent_again_and_ta
     open_resilient: Open, replication: Replication, key: str, shards: Shards
 ):
     """Nothing is cancelled: the connection is closed, and the copy that follows waits for the one before."""
-    map = open_resilient(connections={"socket-timeout": "1s"}).map("kv")
+    map = open_resilient(connections={"socket-timeout": "1s"}, fallback={"direct-timeout": f"{PATIENCE:.0f}s"}).map("kv")
     map.remove(key)
     with ThreadPoolExecutor(1) as thread:
         with replication.waiting_for(NOBODY):

@@ -1,5 +1,6 @@
 package io.throughline.localpostgres;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,20 +31,24 @@ class FailoverTest {
     private static final WatchConfig SOONER =
             new WatchConfig(Duration.ofMillis(300), Duration.ofSeconds(1), 3, Duration.ofSeconds(10));
 
+    /** A killed primary is noticed without a timeout, so this watch never replaces one that is only slow. */
+    private static final WatchConfig PATIENT =
+            new WatchConfig(Duration.ofMillis(300), PATIENCE, 3, Duration.ofSeconds(10));
+
     @Test
     void a_killed_primary_is_replaced_without_the_loss_of_an_acknowledged_row(LocalShards shards) throws SQLException {
-        replacesThePrimary(shards, "killed", shards::kill);
+        replacesThePrimary(shards, "killed", PATIENT, shards::kill);
     }
 
     @Test
     void a_frozen_primary_is_replaced_without_the_loss_of_an_acknowledged_row(LocalShards shards) throws SQLException {
-        replacesThePrimary(shards, "frozen", shards::pause);
+        replacesThePrimary(shards, "frozen", SOONER, shards::pause);
     }
 
     @Test
     void an_added_shard_is_watched_and_remembered_until_it_is_removed(LocalShards shards) {
         Path folder = shards.secrets().postgres().resolveSibling("").resolveSibling("");
-        try (FailoverWatch watch = shards.watch(SOONER)) {
+        try (FailoverWatch watch = shards.watch(PATIENT)) {
             assertThat(watch).isNotNull();
             // The folder of the passwords has this name too.
             Node old = shards.add("secrets").primary();
@@ -62,13 +67,14 @@ class FailoverTest {
         assertThat(shards.secrets().postgres()).exists();
     }
 
-    private static void replacesThePrimary(LocalShards shards, String table, Consumer<Node> fault) throws SQLException {
+    private static void replacesThePrimary(LocalShards shards, String table, WatchConfig config, Consumer<Node> fault)
+            throws SQLException {
         Rows rows = new Rows(shards, SHARD, table);
-        Node old = shards.shard(SHARD).primary();
-        try (FailoverWatch watch = shards.watch(SOONER);
+        try (FailoverWatch watch = shards.watch(config);
                 Writers writers = new Writers(rows, 8)) {
             assertThat(watch).isNotNull();
             await().until(() -> writers.count() > 1000);
+            Node old = shards.shard(SHARD).primary();
             fault.accept(old);
             await().until(() -> !shards.shard(SHARD).primary().name().equals(old.name()));
             int before = writers.count();
@@ -77,9 +83,11 @@ class FailoverTest {
             Set<Long> acknowledged = writers.acknowledged();
             LOG.info("{} rows, longest pause {} ms", acknowledged.size(), writers.longestPauseMillis());
             for (Node node : shards.shard(SHARD).nodes()) {
-                await().untilAsserted(() -> assertThat(rows.missing(node, acknowledged))
-                        .as(node.id())
-                        .isEmpty());
+                // The watch may be restarting a node that was slow.
+                await().ignoreExceptions()
+                        .untilAsserted(() -> assertThat(rows.missing(node, acknowledged))
+                                .as(node.id())
+                                .isEmpty());
             }
         }
     }
@@ -157,8 +165,8 @@ class FailoverTest {
         shards.kill(killed);
         shards.kill(lost);
         Tree.delete(lost.data());
-        try (FailoverWatch watch = shards.watch(
-                new WatchConfig(Duration.ofMillis(100), Duration.ofSeconds(2), 2, Duration.ofSeconds(5)))) {
+        try (FailoverWatch watch =
+                shards.watch(new WatchConfig(Duration.ofMillis(100), PATIENCE, 2, Duration.ofSeconds(5)))) {
             assertThat(watch).isNotNull();
             awaitComplete(shards);
         }
@@ -170,7 +178,7 @@ class FailoverTest {
         Rows rows = new Rows(shards, SHARD, "second_death");
         rows.insert(1);
         Node first = shards.shard(SHARD).primary();
-        try (FailoverWatch watch = shards.watch()) {
+        try (FailoverWatch watch = shards.watch(PATIENT)) {
             assertThat(watch).isNotNull();
             shards.kill(first);
             // The label is there once all is copied: what the clone still lacks is the backup's WAL.
@@ -194,7 +202,7 @@ class FailoverTest {
         Node rested = shards.shard("shard-2").primary();
         Node sign = shards.shard("shard-2").standbys().get(0);
         try (FailoverWatch watch =
-                shards.watch(new WatchConfig(Duration.ofMillis(50), Duration.ofSeconds(2), 2, Duration.ofSeconds(5)))) {
+                shards.watch(new WatchConfig(Duration.ofMillis(50), PATIENCE, 2, Duration.ofSeconds(5)))) {
             assertThat(watch).isNotNull();
             shards.stop(rested);
             await().during(Duration.ofSeconds(1))

@@ -1,5 +1,7 @@
 package io.throughline.localpostgres;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
+
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -28,14 +30,15 @@ final class Rows {
         }
     }
 
-    /** To whichever node is primary. */
+    /** To whichever node is primary. A frozen node holds the caller up until a failover kills it. */
     Connection connect() throws SQLException {
         Properties properties = new Properties();
         properties.setProperty("user", "postgres");
         properties.setProperty("password", Secrets.read(shards.secrets().postgres()));
         properties.setProperty("targetServerType", "primary");
-        properties.setProperty("connectTimeout", "2");
-        properties.setProperty("socketTimeout", "20");
+        properties.setProperty("connectTimeout", Long.toString(PATIENCE.toSeconds()));
+        properties.setProperty("sslResponseTimeout", Long.toString(PATIENCE.toMillis()));
+        properties.setProperty("socketTimeout", Long.toString(PATIENCE.toSeconds()));
         properties.setProperty("hostRecheckSeconds", "0");
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + String.join(",", shards.hosts(shard)) + "/throughline", properties);

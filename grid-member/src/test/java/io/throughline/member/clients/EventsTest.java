@@ -50,14 +50,23 @@ class EventsTest {
                     EntryLoadedListener<String, Object> {
 
         private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+        private final long created = System.nanoTime();
 
         private void record(EntryEvent<String, Object> event) {
             events.add(new Event(event.getEventType(), event.getValue(), event.getOldValue()));
         }
 
+        /** Skips an expiry that the test does not wait for, unless it came too early. */
         void assertNext(EntryEventType type, @Nullable Object value, @Nullable Object oldValue)
                 throws InterruptedException {
-            assertThat(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo(new Event(type, value, oldValue));
+            Event next;
+            do {
+                next = events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            } while (next != null
+                    && next.type() == EntryEventType.EXPIRED
+                    && next.type() != type
+                    && Memory.mayHaveExpired(created));
+            assertThat(next).isEqualTo(new Event(type, value, oldValue));
         }
 
         @Override
@@ -91,6 +100,12 @@ class EventsTest {
         }
     }
 
+    /** Evict and delete have an event only for an entry in memory. This put has the same event whether or not the entry has expired. */
+    private void keepInMemory(IMap<String, Object> map, Recorder recorder, String value) throws InterruptedException {
+        map.put(key, value, 1, TimeUnit.HOURS);
+        recorder.assertNext(EntryEventType.UPDATED, value, value);
+    }
+
     @Test
     void each_write_that_was_stored_has_its_event() throws InterruptedException {
         IMap<String, Object> kv = grid.client().getMap("kv");
@@ -99,7 +114,7 @@ class EventsTest {
 
         kv.set(key, "one");
         recorder.assertNext(EntryEventType.ADDED, "one", null);
-        kv.put(key, "two");
+        kv.put(key, "two", 1, TimeUnit.HOURS);
         recorder.assertNext(EntryEventType.UPDATED, "two", "one");
         Refusal.of(() -> kv.put(key, 42));
         kv.replace(key, "two", "three");
@@ -108,10 +123,12 @@ class EventsTest {
         recorder.assertNext(EntryEventType.REMOVED, null, "three");
         kv.putAll(Map.of(key, "four"));
         recorder.assertNext(EntryEventType.ADDED, "four", null);
+        keepInMemory(kv, recorder, "four");
         kv.evict(key);
         recorder.assertNext(EntryEventType.EVICTED, null, "four");
         assertThat(kv.get(key)).isEqualTo("four");
         recorder.assertNext(EntryEventType.LOADED, "four", null);
+        keepInMemory(kv, recorder, "four");
         kv.delete(key);
         recorder.assertNext(EntryEventType.REMOVED, null, "four");
 
@@ -123,27 +140,28 @@ class EventsTest {
     @Test
     void of_a_row_that_has_left_memory_put_and_remove_tell_the_old_value() throws Exception {
         IMap<String, Object> kv = grid.client().getMap("kv");
-        kv.set(key, "zero");
+        kv.set(key, "zero", 1, TimeUnit.HOURS);
         kv.evict(key);
         Recorder recorder = new Recorder();
         UUID listener = kv.addEntryListener(recorder, key, true);
 
-        kv.set(key, "one");
+        kv.set(key, "one", 1, TimeUnit.HOURS);
         recorder.assertNext(EntryEventType.ADDED, "one", null);
         kv.evict(key);
         recorder.assertNext(EntryEventType.EVICTED, null, "one");
         kv.setAll(Map.of(key, "two"));
         recorder.assertNext(EntryEventType.ADDED, "two", null);
+        keepInMemory(kv, recorder, "two");
         kv.evict(key);
         recorder.assertNext(EntryEventType.EVICTED, null, "two");
-        kv.put(key, "three");
+        kv.put(key, "three", 1, TimeUnit.HOURS);
         recorder.assertNext(EntryEventType.UPDATED, "three", "two");
         kv.evict(key);
         recorder.assertNext(EntryEventType.EVICTED, null, "three");
         kv.remove(key);
         recorder.assertNext(EntryEventType.REMOVED, null, "three");
 
-        kv.set(key, "four");
+        kv.set(key, "four", 1, TimeUnit.HOURS);
         recorder.assertNext(EntryEventType.ADDED, "four", null);
         kv.evict(key);
         recorder.assertNext(EntryEventType.EVICTED, null, "four");

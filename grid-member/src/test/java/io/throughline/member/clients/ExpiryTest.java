@@ -2,10 +2,12 @@ package io.throughline.member.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.core.EntryView;
 import com.hazelcast.map.IMap;
 import io.throughline.member.SharedGrid;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -35,10 +37,11 @@ class ExpiryTest {
         // Reading the members' metrics can take seconds, so none of that falls into an entry's time to live.
         assertThat(Traffic.during(grid, this::setAndReadUntilExpired))
                 .as("memory serves it")
-                .isEqualTo(new Traffic(1, 0));
-        assertThat(Traffic.during(grid, this::readTwice))
-                .as("the shard serves it once")
-                .isEqualTo(new Traffic(0, 1));
+                .isEqualTo(new Traffic(2, 0));
+        AtomicBoolean late = new AtomicBoolean();
+        Traffic refill = Traffic.during(grid, () -> late.set(readTwice()));
+        assertThat(refill.stores()).isZero();
+        assertThat(refill.loads()).as("the shard serves it once in a TTL").isBetween(1L, late.get() ? 2L : 1L);
         Memory.awaitGone(kv, given0);
         assertThat(kv.get(given0)).isEqualTo("changed by SQL");
     }
@@ -47,7 +50,10 @@ class ExpiryTest {
         long sent = System.nanoTime();
         kv.set(key, "put");
         long written = System.nanoTime();
-        assertThat(kv.get(key)).isEqualTo("put");
+        String held = grid.freshKey();
+        kv.set(held, "put", 1, TimeUnit.HOURS);
+        assertThat(kv.get(held)).isEqualTo("put");
+        kv.evict(held);
         rows.overwrite("kv", key, "changed by SQL");
 
         // Hazelcast keeps time in whole seconds, from some moment within the set.
@@ -56,11 +62,18 @@ class ExpiryTest {
                 .isGreaterThanOrEqualTo(Memory.TTL.minusSeconds(1).toNanos());
     }
 
-    private void readTwice() {
+    /** Returns whether the refilled entry may have expired meanwhile. */
+    private boolean readTwice() {
+        long asked = System.nanoTime();
         assertThat(List.of(kv.get(key), kv.get(key))).containsOnly("changed by SQL");
-        assertThat(kv.getEntryView(key).getTtl())
-                .as("what was refilled expires as well")
-                .isEqualTo(Memory.TTL.toMillis());
+        EntryView<String, String> refilled = kv.getEntryView(key);
+        boolean late = Memory.mayHaveExpired(asked);
+        if (refilled != null || !late) {
+            assertThat(refilled)
+                    .as("what was refilled expires as well")
+                    .returns(Memory.TTL.toMillis(), EntryView::getTtl);
+        }
+        return late;
     }
 
     @Test

@@ -18,6 +18,14 @@ final class Memory {
         return !map.keySet(Predicates.equal("__key", key)).isEmpty();
     }
 
+    /**
+     * Returns whether an entry that got the map's TTL after this moment may be gone by now. Hazelcast keeps time in whole seconds. A refill
+     * cannot be given a longer TTL, so a test asks this after it has looked for the entry.
+     */
+    static boolean mayHaveExpired(long sinceNanos) {
+        return System.nanoTime() - sinceNanos >= TTL.minusSeconds(1).toNanos();
+    }
+
     static void awaitGone(IMap<String, ?> map, String key) {
         awaitGone(map, key, System.nanoTime() + TTL.multipliedBy(3).toNanos());
     }

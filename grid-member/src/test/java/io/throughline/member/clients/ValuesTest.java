@@ -174,8 +174,11 @@ class ValuesTest {
         assertThat(names(Predicates.equal("at.city", "London")))
                 .as("what only the shard has")
                 .containsExactly("Alan");
+        long asked = System.nanoTime();
         assertThat(documents.get(ada)).isEqualTo(people.get(ada));
-        assertThat(names(Predicates.equal("at.city", "London"))).containsExactlyInAnyOrder("Ada", "Alan");
+        List<String> found = names(Predicates.equal("at.city", "London"));
+        boolean expired = !found.contains("Ada") && Memory.mayHaveExpired(asked);
+        assertThat(found).containsExactlyInAnyOrderElementsOf(expired ? List.of("Alan") : List.of("Ada", "Alan"));
         people.keySet().forEach(documents::evict);
     }
 

@@ -1,5 +1,6 @@
 package io.throughline.member.health;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -74,11 +74,11 @@ class ProbeTest {
     @Test
     void a_question_whose_answer_is_lost_is_asked_anew() {
         CompletableFuture<String> lost = new CompletableFuture<>();
-        AtomicInteger asked = new AtomicInteger();
-        question = new TimeLimited<>(() -> asked.getAndIncrement() == 0 ? lost.join() : "", Duration.ofSeconds(2));
+        question = new TimeLimited<>(lost::join, Duration.ofSeconds(1));
 
         assertThat(probe.ask()).isFalse();
-        assertThat(only(probe)).returns("the probe failed: no answer in 2 s", Check::reason);
+        assertThat(only(probe)).returns("the probe failed: no answer in 1 s", Check::reason);
+        question = new TimeLimited<>(() -> "", PATIENCE);
         assertThat(probe.ask()).isTrue();
         lost.complete("");
     }
