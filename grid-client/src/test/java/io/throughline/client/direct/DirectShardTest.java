@@ -1,6 +1,8 @@
 package io.throughline.client.direct;
 
+import static io.throughline.localpostgres.patience.Patience.PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +21,7 @@ import io.throughline.mapstore.migration.SchemaMigration;
 import io.throughline.mapstore.row.ColumnValue;
 import io.throughline.mapstore.row.RowOperation.Verb;
 import io.throughline.mapstore.row.ValueType;
+import io.throughline.mapstore.shard.ShardPool;
 import io.throughline.mapstore.table.DirectWrite;
 import io.throughline.mapstore.table.DirectWrite.Kind;
 import io.throughline.mapstore.table.RowAddress;
@@ -33,6 +36,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,7 +62,7 @@ class DirectShardTest {
     void open(GridDatabase gridDatabase) {
         database = gridDatabase;
         SchemaMigration.migrate(database.config());
-        config = database.config();
+        config = patientConfigOver(database.hosts());
         shard = shard(config);
     }
 
@@ -234,7 +238,13 @@ class DirectShardTest {
     }
 
     private Sending sending() {
-        return new Sending(config.fallback().directTimeout());
+        return new Sending(PATIENCE);
+    }
+
+    /** A write reads its clock at its start, which is number 0, and before each try. */
+    private static Sending sending(Duration timeout, LongUnaryOperator nanosAtTry) {
+        AtomicLong tries = new AtomicLong();
+        return new Sending(timeout, false, () -> nanosAtTry.applyAsLong(tries.getAndIncrement()));
     }
 
     /** As after a failover to a machine whose clock is not the old one's. */
@@ -279,22 +289,28 @@ class DirectShardTest {
 
     /** While the standbys are restarted, say: a pause, and no error. */
     @Test
-    void a_row_whose_commit_waits_for_the_standbys_is_waited_for() {
+    void a_row_whose_commit_waits_for_the_standbys_is_waited_for() throws Exception {
         put("paused", "before");
         List<Node> standbys = database.shards().shard(SHARD).standbys();
         standbys.forEach(database.shards()::pause);
-        try {
+        // A put of the same client would wait in its queue, and never meet the lock.
+        try (DirectShard other = shard(config)) {
             CompletableFuture<DirectOutcome> first = CompletableFuture.supplyAsync(() -> put("paused", "first"));
             await().until(() -> !database.query(SHARD, "SELECT pid FROM pg_stat_activity WHERE wait_event = 'SyncRep'")
                     .isEmpty());
             DirectWrite write = write(Kind.PUT, "kv", "paused", "second", null);
-            CompletableFuture<DirectOutcome> second =
-                    CompletableFuture.supplyAsync(() -> run(write, null, new Sending(Duration.ofSeconds(9))));
-            // For longer than a third of its time, after which another's lock is no longer waited for.
-            await().during(Duration.ofMillis(3_500)).until(() -> !second.isDone());
-            standbys.forEach(database.shards()::resume);
-            assertThat(first.join()).isEqualTo(DirectOutcome.APPLIED);
-            assertThat(second.join()).isEqualTo(DirectOutcome.APPLIED);
+            // Each try outlasts a third of the timeout, after which any other lock would fail the write.
+            Sending sending = sending(ShardPool.LOCK_WAIT, number -> {
+                if (number == 5) {
+                    standbys.forEach(database.shards()::resume);
+                    first.join();
+                }
+                return 0;
+            });
+
+            assertThat(resultOf(new DirectOperation(write, other).start(null, sending)))
+                    .isEqualTo(DirectOutcome.APPLIED);
+            assertThat(first).isCompletedWithValue(DirectOutcome.APPLIED);
         } finally {
             standbys.forEach(database.shards()::resume);
         }
@@ -359,6 +375,16 @@ class DirectShardTest {
                 + "connections: {socket-timeout: 1s, connect-timeout: 1s}\nfallback: {direct-timeout: 4s}\n");
     }
 
+    /** A write tries again after the connect timeout, so that one can be short. */
+    private GridConfig patientConfigOver(Map<String, List<String>> hosts) {
+        return database.config(database.yaml(hosts) + database.maps() + """
+                connections: {socket-timeout: 9m, connect-timeout: 1s}
+                read: {timeout: 10m}
+                write: {timeout: 10m}
+                fallback: {direct-timeout: 10m}
+                """);
+    }
+
     private InetSocketAddress primary() {
         var node = database.shards().shard(SHARD).primary();
         return new InetSocketAddress(node.host(), node.port());
@@ -370,9 +396,13 @@ class DirectShardTest {
         List<String> first = hosts.get(SHARD);
         hosts.put(SHARD, hosts.get("shard-2"));
         hosts.put("shard-2", first);
-        try (DirectShard astray = shard(configOver(hosts))) {
-            assertThatThrownBy(() -> new DirectOperation(write(Kind.PUT, "kv", "astray", "v", null), astray)
-                            .run(null, new Sending(Duration.ofSeconds(2))))
+        try (DirectShard astray = shard(patientConfigOver(hosts))) {
+            await().untilAsserted(() ->
+                    assertThatThrownBy(() -> astray.connect().close()).hasStackTraceContaining("lead to"));
+            Sending oneTry = sending(Duration.ofNanos(2), number -> number);
+
+            assertThatThrownBy(() ->
+                            new DirectOperation(write(Kind.PUT, "kv", "astray", "v", null), astray).run(null, oneTry))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("the hosts of shard-1 lead to shard-2");
         }

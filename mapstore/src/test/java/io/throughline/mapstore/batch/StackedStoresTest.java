@@ -345,22 +345,19 @@ class StackedStoresTest {
         await().untilAsserted(() -> assertThat(batches).hasSize(2));
         lane.checkProgress();
         assertThat(cutOffs).as("none is overdue").hasValue(0);
-        // Its time must not be over before it is in a batch.
-        assertThat(lane.begin(() -> store("overdue", Duration.ofSeconds(1)), false, () -> false))
-                .isTrue();
+        // Alone, the overdue store would give up before any batch. The next store keeps it waiting.
+        beginLater(List.of("overdue"), Duration.ZERO);
+        beginLater(List.of("next"), LONG);
         mayEnd.release();
-        await().untilAsserted(() -> assertThat(batches).contains(List.of("overdue")));
-        await().untilAsserted(() -> {
-            lane.checkProgress();
-            assertThat(cutOffs).hasPositiveValue();
-        });
+        await().untilAsserted(() -> assertThat(batches).contains(List.of("overdue", "next")));
+        lane.checkProgress();
+        assertThat(cutOffs).hasValue(1);
         mayEnd.release();
         await().untilAsserted(() -> assertThat(ended).contains("overdue"));
-        int before = cutOffs.get();
         threads.execute(() -> store("later", LONG));
         await().untilAsserted(() -> assertThat(batches).contains(List.of("later")));
         lane.checkProgress();
-        assertThat(cutOffs).as("of what has time").hasValue(before);
+        assertThat(cutOffs).as("of what has time").hasValue(1);
     }
 
     @Test

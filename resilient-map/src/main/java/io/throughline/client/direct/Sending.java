@@ -2,6 +2,7 @@ package io.throughline.client.direct;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 
 /**
  * How long a direct operation may take, its wait for a connection included, and whether it has been sent: one that the
@@ -16,6 +17,7 @@ public final class Sending {
     }
 
     private final Duration timeout;
+    private final LongSupplier nanoClock;
     private final long deadlineNanos;
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.WAITING);
     private final boolean ofMany;
@@ -28,15 +30,20 @@ public final class Sending {
 
     /** @param ofMany whether it is a write of a call with many keys. Such a call limits its own writes, so the queue's limit spares them. */
     public Sending(Duration timeout, boolean ofMany) {
+        this(timeout, ofMany, System::nanoTime);
+    }
+
+    Sending(Duration timeout, boolean ofMany, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.ofMany = ofMany;
         this.timeout = timeout;
-        this.turnNanos = System.nanoTime();
+        this.turnNanos = nanoClock.getAsLong();
         this.deadlineNanos = turnNanos + timeout.toNanos();
     }
 
     /** Returns the same limit for an operation that begins only now. */
     public Sending fromNow() {
-        return new Sending(timeout, ofMany);
+        return new Sending(timeout, ofMany, nanoClock);
     }
 
     /** True where nothing of it has been sent; then nothing will be. */
@@ -70,6 +77,6 @@ public final class Sending {
     }
 
     long nanosLeft() {
-        return deadlineNanos - System.nanoTime();
+        return deadlineNanos - nanoClock.getAsLong();
     }
 }

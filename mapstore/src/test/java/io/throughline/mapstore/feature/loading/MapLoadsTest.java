@@ -6,8 +6,6 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.config.Config;
-import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -17,6 +15,7 @@ import io.throughline.mapstore.config.GridConfig;
 import io.throughline.mapstore.config.InitialLoad;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.LongTtl;
 import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.routing.LiveRoutes;
@@ -51,7 +50,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MapLoadsTest {
 
     private static final int ROWS = 3_000;
-    private static final int TTL_SECONDS = 600;
 
     private static GridDatabase database;
     private static EmbeddedGrid grid;
@@ -80,18 +78,8 @@ class MapLoadsTest {
     }
 
     private static EmbeddedGrid start(int members, String ofKv) {
-        return EmbeddedGrid.start(
-                database,
-                members,
-                yaml -> yaml.replace("kv: {value-format: text", "kv: {value-format: text" + ofKv)
-                        + "fallback: {overlay: " + TTL_SECONDS + "s}\n",
-                MapLoadsTest::withLongTtl);
-    }
-
-    private static void withLongTtl(Config config) {
-        config.addMapConfig(new MapConfig("kv").setBackupCount(2).setTimeToLiveSeconds(TTL_SECONDS));
-        config.setProperty("hazelcast.max.no.heartbeat.seconds", "" + (TTL_SECONDS + 6));
-        config.setProperty("hazelcast.operation.backup.timeout.millis", "" + TTL_SECONDS * 1_000);
+        return LongTtl.start(
+                database, members, yaml -> yaml.replace("kv: {value-format: text", "kv: {value-format: text" + ofKv));
     }
 
     @AfterAll
@@ -191,12 +179,7 @@ class MapLoadsTest {
                 config.database().name(), config.database().credentials(), config.connections(), "test");
         List<ShardPool> pools = config.shards().stream()
                 .map(shard -> new ShardPool(
-                        shard.name(),
-                        connections.primaryOf(shard),
-                        1,
-                        1,
-                        Duration.ofSeconds(2),
-                        new SimpleMeterRegistry()))
+                        shard.name(), connections.primaryOf(shard), 1, 1, BEYOND_PATIENCE, new SimpleMeterRegistry()))
                 .toList();
         var member = MemberInternals.of(grid.member(0));
         Function<String, Table> tables = map -> Tables.of(config.map(map).orElseThrow());

@@ -1,6 +1,7 @@
 package io.throughline.mapstore.feature.refresh;
 
 import static io.throughline.localpostgres.patience.Patience.await;
+import static io.throughline.mapstore.fixture.LongTtl.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,7 +27,9 @@ import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.FaultProxy;
 import io.throughline.mapstore.fixture.FaultProxy.Direction;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.LongTtl;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import io.throughline.mapstore.hazelcast.correction.record.GridRecordStore;
 import java.io.IOException;
@@ -57,7 +60,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class RefreshAheadTest {
 
     private static final String SHARD = "shard-1";
-    private static final int TTL_SECONDS = 3;
+    private static final int SHORT_TTL_SECONDS = 3;
     private static final String MAPS = "maps: {kv: {value-format: text, refresh-ahead: 0.5}}\nread: {batch-limit: 4}\n";
 
     private static GridDatabase database;
@@ -68,15 +71,14 @@ class RefreshAheadTest {
     @BeforeAll
     static void start(GridDatabase gridDatabase) {
         database = gridDatabase;
-        grid = EmbeddedGrid.start(
-                database, 2, yaml -> yaml.replace(database.maps(), MAPS), RefreshAheadTest::withShortTtl);
+        grid = LongTtl.start(database, 2, yaml -> yaml.replace(database.maps(), MAPS));
         grid.awaitSafe();
         owner = grid.member(0);
         kv = grid.kv();
     }
 
     private static void withShortTtl(Config config) {
-        config.addMapConfig(new MapConfig("kv").setBackupCount(2).setTimeToLiveSeconds(TTL_SECONDS));
+        config.addMapConfig(new MapConfig("kv").setBackupCount(2).setTimeToLiveSeconds(SHORT_TTL_SECONDS));
     }
 
     @AfterAll
@@ -109,22 +111,40 @@ class RefreshAheadTest {
     void nobody_waits_for_what_is_read_all_the_time() {
         String key = newKey("hot");
         kv.set(key, "v");
-        // Where a busy machine keeps the test from reading for too long, it expires: then it is read for longer.
-        await().until(() -> {
-            double loaded = loads();
-            double refreshed = refreshes();
-            long begin = System.nanoTime();
-            while (refreshes() < refreshed + 4 && loads() == loaded) {
-                assertThat(kv.get(key)).isEqualTo("v");
-            }
-            boolean nobodyWaited = loads() == loaded;
-            if (nobodyWaited) {
-                assertThat(System.nanoTime() - begin)
-                        .as("four refreshes, one in a second at most")
-                        .isGreaterThan(TimeUnit.SECONDS.toNanos(2));
-            }
-            return nobodyWaited;
+        double loaded = loads();
+        double refreshed = refreshes();
+        for (int round = 0; round < 4; round++) {
+            age(key, TTL.dividedBy(10));
+            assertThat(kv.get(key)).isEqualTo("v");
+            assertThat(refreshes()).as("a young entry is not refreshed").isEqualTo(refreshed + round);
+            refreshByRead(key, "v");
+        }
+        assertThat(refreshes()).isEqualTo(refreshed + 4);
+        assertThat(loads()).isEqualTo(loaded);
+    }
+
+    private static void refreshByRead(String key, String value) {
+        age(key, TTL.dividedBy(2));
+        long end = endOf(key);
+        assertThat(kv.get(key)).isEqualTo(value);
+        await().until(() -> endOf(key) > end);
+    }
+
+    /** Makes the owner's entry older, as if this time had passed. */
+    private static void age(String key, Duration time) {
+        long written = endOf(key) - TTL.plus(time).toMillis();
+        Partitions.onPartitionThread(owner, key, store -> {
+            store.getExpirySystem().add(engine(owner).toData(key), written, written);
+            return true;
         });
+    }
+
+    private static long endOf(String key) {
+        Data data = engine(owner).toData(key);
+        return Partitions.onPartitionThread(
+                owner,
+                key,
+                store -> store.getExpirySystem().getExpiryMetadata(data).getExpirationTime());
     }
 
     @Test
@@ -132,6 +152,7 @@ class RefreshAheadTest {
         String key = newKey("cold");
         kv.set(key, "v");
         double refreshed = refreshes();
+        age(key, TTL.minusSeconds(2));
         await().until(() -> kv.getEntryView(key) == null);
         assertThat(refreshes()).isEqualTo(refreshed);
     }
@@ -140,17 +161,13 @@ class RefreshAheadTest {
     void a_row_that_sql_changes_is_seen_within_one_time_to_live() {
         String key = newKey("changed");
         kv.set(key, "before");
-        double refreshed = refreshes();
-        while (refreshes() == refreshed) {
-            assertThat(kv.get(key)).isEqualTo("before");
-        }
+        refreshByRead(key, "before");
         database.execute(SHARD, "UPDATE kv.entries SET value = 'after' WHERE key = '" + key + "'");
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TTL_SECONDS);
-        boolean late = false;
-        while ("before".equals(kv.get(key))) {
-            assertThat(late).isFalse();
-            late = System.nanoTime() > end;
-        }
+        assertThat(endOf(key)).isLessThanOrEqualTo(System.currentTimeMillis() + TTL.toMillis());
+
+        refreshByRead(key, "before");
+
+        assertThat(kv.get(key)).isEqualTo("after");
     }
 
     @Test
@@ -299,7 +316,7 @@ class RefreshAheadTest {
 
         assertThat(kv.get(key)).isEqualTo("after");
         await().untilAsserted(() -> assertThat(events).containsExactly("EXPIRED null", "LOADED after"));
-        await().atMost(Duration.ofSeconds(5)).until(() -> inMemory(backup, key).isEmpty());
+        await().until(() -> inMemory(backup, key).isEmpty());
         kv.removeEntryListener(listener);
     }
 

@@ -10,6 +10,7 @@ import com.hazelcast.map.IMap;
 import com.hazelcast.spi.impl.executionservice.ExecutionService;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.LongTtl;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,7 +43,7 @@ class EarlyLoadsTest {
 
     @BeforeAll
     void start(GridDatabase database) {
-        grid = EmbeddedGrid.start(database, 1, yaml -> yaml + "partitions: 7\nread: {timeout: 6s}\n");
+        grid = LongTtl.start(database, 1, yaml -> yaml + "partitions: 7\nread: {timeout: 6s}\n");
         kv = grid.kv();
     }
 
@@ -78,7 +79,7 @@ class EarlyLoadsTest {
                 }
                 return threadsAskedFor() - before < 5;
             });
-            assertThat(kv.getEntryView("a").getTtl()).isEqualTo(5_000);
+            assertThat(kv.getEntryView("a").getTtl()).isEqualTo(LongTtl.TTL.toMillis());
         }
     }
 

@@ -14,6 +14,7 @@ import com.hazelcast.map.impl.recordstore.RecordStore;
 import com.hazelcast.spi.impl.NodeEngineImpl;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
+import io.throughline.mapstore.fixture.LongTtl;
 import io.throughline.mapstore.fixture.SharedShards;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -69,7 +70,7 @@ class GridRecordStoreTest {
 
     @Test
     void whatever_brings_an_entry_to_memory_it_leaves_with_the_maps_time_to_live(GridDatabase database) {
-        try (EmbeddedGrid grid = EmbeddedGrid.start(database, 2)) {
+        try (EmbeddedGrid grid = LongTtl.start(database, 2, yaml -> yaml)) {
             grid.awaitSafe();
             HazelcastInstance client = grid.newClient();
             IMap<String, String> kv = client.getMap("kv");
@@ -85,7 +86,7 @@ class GridRecordStoreTest {
                 }
             });
 
-            assertThat(ttls).allSatisfy((key, ttl) -> assertThat(ttl).containsExactly(5_000L));
+            assertThat(ttls).allSatisfy((key, ttl) -> assertThat(ttl).containsExactly(LongTtl.TTL.toMillis()));
             client.shutdown();
         }
     }

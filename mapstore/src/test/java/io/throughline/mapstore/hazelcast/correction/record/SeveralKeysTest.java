@@ -1,5 +1,6 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
+import static io.throughline.localpostgres.patience.Patience.BEYOND_PATIENCE;
 import static io.throughline.localpostgres.patience.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,12 +13,15 @@ import com.hazelcast.internal.locksupport.LockSupportService;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
+import com.hazelcast.spi.impl.NodeEngineImpl;
 import com.hazelcast.transaction.HazelcastXAResource;
 import com.hazelcast.transaction.TransactionContext;
 import com.hazelcast.transaction.TransactionOptions;
 import com.hazelcast.transaction.TransactionOptions.TransactionType;
 import com.hazelcast.transaction.TransactionalMap;
 import com.hazelcast.transaction.impl.xa.SerializableXID;
+import com.hazelcast.transaction.impl.xa.XAService;
+import com.hazelcast.transaction.impl.xa.XATransaction;
 import io.throughline.mapstore.XaResources;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
@@ -25,10 +29,12 @@ import io.throughline.mapstore.fixture.SharedShards;
 import io.throughline.mapstore.hazelcast.Partitions;
 import io.throughline.mapstore.hazelcast.access.MemberInternals;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
@@ -40,6 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -123,6 +130,8 @@ class SeveralKeysTest {
             client.getMap(map).evict("bad");
             assertThat(client.getMap(map).get("bad")).isEqualTo("old");
         }
+        // A call on all entries of kv would miss those that have expired.
+        Stream.of("bad", near, far).forEach(key -> grid.kv().putTransient(key, "old", 1, TimeUnit.HOURS));
     }
 
     Stream<Arguments> transactions() {
@@ -347,15 +356,52 @@ class SeveralKeysTest {
 
     @Test
     void recovery_does_not_commit_a_branch_that_has_lost_its_locks() throws XAException {
+        Xid xid = prepareAndLeave(BEYOND_PATIENCE);
+        grid.members().forEach(member -> agePastTimeout(member, xid));
+        grid.kv().forceUnlock(far);
+
+        assertRecoveryKeepsALaterWrite(xid);
+    }
+
+    @Test
+    @Tag("soak")
+    @Tag("latency")
+    void a_prepared_branch_loses_its_locks_after_its_timeout() throws XAException {
+        assertRecoveryKeepsALaterWrite(prepareAndLeave(Duration.ofSeconds(5)));
+    }
+
+    private static void agePastTimeout(HazelcastInstance member, Xid xid) {
+        NodeEngineImpl engine = Partitions.engine(member);
+        XAService branches = engine.getService(XAService.SERVICE_NAME);
+        await("the backup is asynchronous")
+                .until(() -> branches.getPreparedXids().contains(xid));
+        for (XATransaction part : branches.removeTransactions((SerializableXID) xid)) {
+            long timeout = part.getTimeoutMillis();
+            branches.putTransaction(new XATransaction(
+                    engine,
+                    part.getTransactionRecords(),
+                    part.getTxnId(),
+                    part.getXid(),
+                    part.getOwnerUuid(),
+                    timeout,
+                    part.getStartTime() - timeout - 1));
+        }
+    }
+
+    private Xid prepareAndLeave(Duration timeout) throws XAException {
         Xid xid = newXid();
         HazelcastInstance writer = grid.newClient();
         try {
-            writer.getXAResource().setTransactionTimeout(5);
+            writer.getXAResource().setTransactionTimeout((int) timeout.toSeconds());
             write(writer.getXAResource(), xid, XAResource.TMNOFLAGS, far);
             writer.getXAResource().prepare(xid);
         } finally {
             writer.shutdown();
         }
+        return xid;
+    }
+
+    private void assertRecoveryKeepsALaterWrite(Xid xid) {
         grid.kv().set(far, "later"); // This waits until the lock has ended.
 
         assertCode(XAException.XA_HEURRB, () -> resource(Caller.CLIENT).commit(xid, false));

@@ -1,6 +1,5 @@
 package io.throughline.mapstore.hazelcast.correction.record;
 
-import static io.throughline.localpostgres.patience.Patience.await;
 import static io.throughline.localpostgres.patience.Patience.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,14 +10,15 @@ import com.hazelcast.query.Predicates;
 import io.throughline.mapstore.fixture.EmbeddedGrid;
 import io.throughline.mapstore.fixture.GridDatabase;
 import io.throughline.mapstore.fixture.HeldRow;
+import io.throughline.mapstore.fixture.LongTtl;
 import io.throughline.mapstore.fixture.SharedShards;
+import io.throughline.mapstore.hazelcast.Partitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,11 +53,7 @@ class SlowDeleteTest {
     @Test
     void a_delete_whose_entry_expires_meanwhile_succeeds(GridDatabase database) throws Exception {
         ExecutorService callers = Executors.newCachedThreadPool();
-        try (EmbeddedGrid grid = EmbeddedGrid.start(
-                database,
-                1,
-                yaml -> yaml + "write: {timeout: 60s}\n",
-                config -> config.setProperty("hazelcast.internal.map.expiration.task.period.seconds", "1"))) {
+        try (EmbeddedGrid grid = LongTtl.start(database, 1, yaml -> yaml + "write: {timeout: 10m}\n")) {
             HazelcastInstance client = grid.newClient();
             IMap<String, String> kv = client.getMap("kv");
             List<String> keys = grid.keysOn(grid.member(0), SHARD, "slow-", DELETES.size());
@@ -66,15 +62,15 @@ class SlowDeleteTest {
                 kv.set(key, "value");
                 held.add(HeldRow.of(database, SHARD, key));
             }
-            // In memory alone, as the rows are held; time enough to begin them all.
-            keys.forEach(key -> kv.putTransient(key, "value", 6, TimeUnit.SECONDS));
             List<CompletableFuture<String>> deletes = new ArrayList<>();
             for (int number = 0; number < keys.size(); number++) {
                 Delete delete = DELETES.get(number);
                 String key = keys.get(number);
                 deletes.add(CompletableFuture.supplyAsync(() -> answer(delete, kv, key), callers));
+                Partitions.awaitOperations(grid.member(0), key, 1);
             }
-            await().until(() -> grid.kv().getLocalMapStats().getOwnedEntryCount() == 0);
+            keys.forEach(key -> Partitions.expire(grid.member(0), key));
+            assertThat(keys).allMatch(key -> Partitions.inMemory(grid.member(0), key) == null);
             assertThat(deletes).noneMatch(CompletableFuture::isDone);
             for (HeldRow row : held) {
                 row.letGo();
