@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param ailments what was not well again in time; empty where all was
  * @param unanswered operations that had no answer minutes after all was well; empty where all had
  * @param unrecovered members that did not find a new primary while the old one was silent, and movers that crashed, hung or left copies
- * @param needlessErrors the first error of each kind in a run without faults; empty in other runs
+ * @param needlessErrors the first error of each kind in a run without faults, and otherwise the members that left without a cause
  * @param denials what a secure grid has denied to users who have the rights
  * @param feed the members' counters in a run with {@code --keep-for}; all zero in other runs
  * @param combined how many writes were covered by the store of another operation, without those on the embedded member

@@ -2,11 +2,13 @@ package io.throughline.torture;
 
 import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.Spans;
+import io.throughline.torture.history.Whereabouts.Loss;
 import io.throughline.torture.nemesis.FaultName;
 import io.throughline.torture.nemesis.Nemesis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -95,6 +97,19 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
         return fault.struck()
                 ? name.matcher(fault.target()).results().map(MatchResult::group).collect(Collectors.toSet())
                 : Set.of();
+    }
+
+    /** Returns a line for each member that has left the cluster outside all faults of members and of their network. */
+    static List<String> needlessLosses(List<Harm> harms, List<Loss> losses) {
+        return losses.stream()
+                // The embedded member leaves with its client.
+                .filter(loss -> MEMBER_NAME.matcher(loss.member()).matches())
+                .filter(loss -> harms.stream()
+                        .noneMatch(harm -> harm.isOfMember()
+                                && harm.overlaps(loss.at() - Troubles.MARGIN, loss.at() + Troubles.MARGIN)))
+                .map(loss -> loss.member() + " left the cluster at " + TimeUnit.NANOSECONDS.toSeconds(loss.at()) + " s")
+                .distinct()
+                .toList();
     }
 
     boolean strikes(String name) {

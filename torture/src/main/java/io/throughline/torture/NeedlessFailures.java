@@ -53,8 +53,8 @@ final class NeedlessFailures {
                 .filter(Harm::isOfMember)
                 .mapToInt(harm -> harm.names().size())
                 .sum();
-        // The Python client may follow the member list of the struck member, and a wrong clock spoils every member's
-        // heartbeats.
+        // The Python client may follow the member list of the struck member, and the oldest member's clock times
+        // every member's calls.
         return troubles.moved(operation)
                 || troubles.of(operation).ownerStruck.overlap(operation)
                 || struck > (operation.kind() == ClientKind.PYTHON ? 0 : 1)

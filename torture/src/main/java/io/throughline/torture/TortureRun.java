@@ -18,8 +18,10 @@ import io.throughline.torture.grid.FinalRows;
 import io.throughline.torture.grid.MetricsWatch;
 import io.throughline.torture.grid.TortureGrid;
 import io.throughline.torture.history.ClientKind;
+import io.throughline.torture.history.Fault;
 import io.throughline.torture.history.MapName;
 import io.throughline.torture.history.Observations;
+import io.throughline.torture.history.Whereabouts;
 import io.throughline.torture.moves.Moves;
 import io.throughline.torture.nemesis.Faults;
 import io.throughline.torture.nemesis.Nemesis;
@@ -137,26 +139,31 @@ final class TortureRun {
             FinalRows rows = FinalRows.read(
                     CurrentShards.of(grid.config()), new RowDecoder(plan.formats(), keys), PATIENCE, clock::now);
             metrics.read();
+            List<Fault> faults = nemesis.map(Nemesis::events).orElse(List.of());
+            List<Nemesis.Unrest> unrest = nemesis.map(Nemesis::unrest).orElse(List.of());
+            Whereabouts whereabouts = cluster.whereabouts(recorder.operations(), keys);
             return new Evidence(
                     recorder.operations(),
                     recorder.direct(),
                     roster.nearCached(),
                     recorder.failures(),
-                    nemesis.map(Nemesis::events).orElse(List.of()),
-                    nemesis.map(Nemesis::unrest).orElse(List.of()),
+                    faults,
+                    unrest,
                     rows,
                     Stream.of(ailments, cluster.ailments(), observer == null ? List.<String>of() : observer.ailments())
                             .flatMap(List::stream)
                             .toList(),
                     unanswered,
                     unrecovered,
-                    nemesis.isPresent() ? List.of() : recorder.firstErrors(),
+                    nemesis.isPresent()
+                            ? Harm.needlessLosses(Harm.of(faults, unrest), whereabouts.losses())
+                            : recorder.firstErrors(),
                     recorder.denials(metrics.denied()),
                     plan.keepFor() ? metrics.feed() : FeedCounts.NONE,
                     metrics.combined(),
                     sharedCommits.writes(),
                     observer == null ? Observations.NONE : observer.observations(),
-                    cluster.whereabouts(recorder.operations(), keys),
+                    whereabouts,
                     recorder.resilientFailures(),
                     plan.moves() ? moves.counts() : null);
         } finally {

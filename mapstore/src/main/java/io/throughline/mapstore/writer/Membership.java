@@ -77,8 +77,8 @@ public final class Membership {
     }
 
     /**
-     * An expelled member that resumes hears a majority for some seconds more, and must not fence its successors. A member whose clock has
-     * jumped ignores the others' heartbeats, and drops them all while their beats still renew its lease. So its list must have a majority too.
+     * An expelled member that resumes hears a majority for some seconds more, and must not fence its successors. Hazelcast can also drop
+     * all others from a member's list before its lease is over, so the list must have a majority too.
      */
     boolean mayFence() {
         return hearsMajority()

@@ -3,6 +3,7 @@ package io.throughline.mapstore.hazelcast.hook;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeExtension;
+import com.hazelcast.internal.cluster.fd.ClusterFailureDetector;
 import com.hazelcast.internal.cluster.impl.AbstractJoiner;
 import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.networking.Channel;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.UnaryOperator;
 
 /** The hooks into a member's joins, connections and thread pools. Each of them has one user. Stateless. */
 public final class NodeHooks {
@@ -34,6 +36,14 @@ public final class NodeHooks {
     public static void replaceSplitBrainProtection(NodeEngineImpl engine, SplitBrainProtectionServiceImpl replacement)
             throws ReflectiveOperationException {
         PrivateFields.set(NodeEngineImpl.class, "splitBrainProtectionService", engine, replacement);
+    }
+
+    public static void wrapFailureDetector(Node node, UnaryOperator<ClusterFailureDetector> wrapper)
+            throws ReflectiveOperationException {
+        Object heartbeats = node.getClusterService().getClusterHeartbeatManager();
+        String field = "heartbeatFailureDetector";
+        Object detector = PrivateFields.get(heartbeats.getClass(), field, heartbeats);
+        PrivateFields.set(heartbeats.getClass(), field, heartbeats, wrapper.apply((ClusterFailureDetector) detector));
     }
 
     public static void setMasterIfAbsent(ClusterServiceImpl cluster, Address master)

@@ -21,9 +21,10 @@ record Beat(UUID from, UUID to, long stamp, long echo, boolean expellable, Set<U
 
     private static final int UUID_BYTES = 2 * Long.BYTES;
 
-    byte[] toBytes() {
+    /** The cluster's time, as the sender has it, follows the beat in the same message. */
+    byte[] toBytes(long clusterTime) {
         int members = 2 + suspects.size() + released.size();
-        ByteBuffer bytes = ByteBuffer.allocate(members * UUID_BYTES + 2 * Long.BYTES + 1 + 2 * Integer.BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(members * UUID_BYTES + 3 * Long.BYTES + 1 + 2 * Integer.BYTES);
         write(bytes, from);
         write(bytes, to);
         bytes.putLong(stamp).putLong(echo).put((byte) (expellable ? 1 : 0));
@@ -31,7 +32,7 @@ record Beat(UUID from, UUID to, long stamp, long echo, boolean expellable, Set<U
             bytes.putInt(set.size());
             set.forEach(member -> write(bytes, member));
         }
-        return bytes.array();
+        return bytes.putLong(clusterTime).array();
     }
 
     private static void write(ByteBuffer bytes, UUID member) {
@@ -39,8 +40,7 @@ record Beat(UUID from, UUID to, long stamp, long echo, boolean expellable, Set<U
     }
 
     /** @throws BufferUnderflowException if the message is incomplete */
-    static Beat of(byte[] message) {
-        ByteBuffer bytes = ByteBuffer.wrap(message);
+    static Beat of(ByteBuffer bytes) {
         return new Beat(
                 member(bytes),
                 member(bytes),

@@ -4,6 +4,7 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeState;
+import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.nio.Packet;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.spi.impl.NodeEngine;
@@ -13,6 +14,7 @@ import io.throughline.mapstore.common.Deadline;
 import io.throughline.mapstore.hazelcast.hook.NodeHooks;
 import io.throughline.mapstore.hazelcast.lease.Ledger.Listed;
 import io.throughline.mapstore.hazelcast.lease.Ledger.Orders;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +49,7 @@ public final class MemberLease {
     /** By then, an expelled member's partitions have been promoted, or their entries have expired. */
     private static final Duration AFTER_EXPULSION = Duration.ofSeconds(30);
 
+    private static final long TIME_TOLERANCE_MILLIS = 1_000;
     private static final Logger log = LoggerFactory.getLogger(MemberLease.class);
 
     private final Node node;
@@ -74,6 +77,8 @@ public final class MemberLease {
     public void start(int majority, BooleanSupplier closed) throws ReflectiveOperationException {
         long length = MaxSilence.leaseMillis(node.getConfig());
         NodeHooks.replaceSplitBrainProtection(node.getNodeEngine(), new LeaseGate(node.getNodeEngine(), this));
+        NodeHooks.wrapFailureDetector(
+                node, detector -> new SteadyFailureDetector(detector, node.getClusterService()::getClusterTime));
         node.getLocalMember()
                 .setAttribute(
                         ATTRIBUTE, Long.toString(MaxSilence.of(node.getConfig()).toMillis()));
@@ -140,7 +145,12 @@ public final class MemberLease {
                 others.accept(packet);
                 return;
             }
-            long silentTicks = receive(Beat.of(packet.toByteArray()));
+            ByteBuffer message = ByteBuffer.wrap(packet.toByteArray());
+            Beat beat = Beat.of(message);
+            if (message.hasRemaining()) {
+                followOldest(beat, message.getLong());
+            }
+            long silentTicks = receive(beat);
             if (silentTicks > Ledger.FRESH_TICKS) {
                 log.info(
                         "The member {} was silent for {} ms.",
@@ -148,6 +158,22 @@ public final class MemberLease {
                         silentTicks * TICK.toMillis());
             }
         };
+    }
+
+    /**
+     * Corrects the cluster's time after a wall clock has jumped. Hazelcast takes that time from the oldest member's heartbeats, but ignores
+     * all that seem old, so a member that is ahead would never hear another (5.7.0, {@code ClusterHeartbeatManager.onHeartbeat}). A beat's
+     * echo proves its age without a wall clock.
+     */
+    private void followOldest(Beat beat, long clusterTime) {
+        ClusterServiceImpl cluster = node.getClusterService();
+        if (Math.abs(cluster.getClusterTime() - clusterTime) > TIME_TOLERANCE_MILLIS
+                && clock.millis() - beat.echo() < TIME_TOLERANCE_MILLIS) {
+            Member sender = cluster.getMember(beat.from());
+            if (sender != null && sender.getAddress().equals(cluster.getMasterAddress())) {
+                cluster.getClusterClock().setMasterTime(clusterTime);
+            }
+        }
     }
 
     /** Returns the ticks of the silence that this beat ends. */
@@ -217,7 +243,8 @@ public final class MemberLease {
                         .getConnectionManager(EndpointQualifier.MEMBER)
                         .getOrConnect(member.getAddress(), true);
         if (connection != null) {
-            connection.write(new Packet(beat.toBytes()).setPacketType(BEAT).raiseFlags(Packet.FLAG_URGENT));
+            byte[] message = beat.toBytes(node.getClusterService().getClusterTime());
+            connection.write(new Packet(message).setPacketType(BEAT).raiseFlags(Packet.FLAG_URGENT));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.Set;
@@ -21,17 +22,19 @@ class BeatTest {
     void a_beat_is_read_as_it_was_written_even_with_fields_of_a_later_release() {
         for (int round = 0; round < 200; round++) {
             Beat beat = beat();
-            byte[] bytes = beat.toBytes();
+            byte[] bytes = beat.toBytes(round);
 
-            assertThat(Beat.of(Arrays.copyOf(bytes, bytes.length + round % 5))).isEqualTo(beat);
+            ByteBuffer message = ByteBuffer.wrap(Arrays.copyOf(bytes, bytes.length + round % 5));
+            assertThat(Beat.of(message)).isEqualTo(beat);
+            assertThat(message.getLong()).isEqualTo(round);
         }
     }
 
     @Test
     void an_incomplete_beat_is_refused() {
-        byte[] bytes = beat().toBytes();
-        for (int length = 0; length < bytes.length; length++) {
-            byte[] part = Arrays.copyOf(bytes, length);
+        byte[] bytes = beat().toBytes(0);
+        for (int length = 0; length < bytes.length - Long.BYTES; length++) {
+            ByteBuffer part = ByteBuffer.wrap(bytes, 0, length);
 
             assertThatThrownBy(() -> Beat.of(part)).isInstanceOf(BufferUnderflowException.class);
         }
@@ -43,7 +46,7 @@ class BeatTest {
             byte[] bytes = new byte[random.nextInt(200)];
             random.nextBytes(bytes);
 
-            Throwable failure = catchThrowable(() -> Beat.of(bytes));
+            Throwable failure = catchThrowable(() -> Beat.of(ByteBuffer.wrap(bytes)));
             if (failure != null) {
                 assertThat(failure).isInstanceOf(BufferUnderflowException.class);
             }
