@@ -18,6 +18,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The table of a pattern, and what happens when throughline.yaml changes over its rows. */
 @ExtendWith(SharedShards.class)
@@ -143,10 +145,12 @@ class SharedTablesTest {
     }
 
     /** A member keeps its plan while a map grows. */
-    @Test
-    void a_load_searches_the_index_by_map_and_key_although_all_maps_are_small() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_load_searches_the_index_by_map_and_key_although_all_maps_are_small(int count) throws SQLException {
         Table table = table("orders-1");
-        String[] parts = table.reads().withSizes(List.of()).text().split("\\?", -1);
+        List<Key> keys = Collections.nCopies(count, table.keyType().find("k0").orElseThrow());
+        String[] parts = table.reads().withSizes(keys).text().split("\\?", -1);
         String load = parts[0] + "$1" + parts[1] + "$2" + parts[2];
         StringBuilder plan = new StringBuilder();
         try (Connection connection = connectAsMember();

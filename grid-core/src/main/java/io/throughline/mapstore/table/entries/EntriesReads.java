@@ -19,6 +19,10 @@ final class EntriesReads implements Table.Reads {
             + " LATERAL (SELECT xmin, key, value{end_columns} FROM {table} WHERE map = wanted_map AND key = wanted_key OFFSET 0) AS entry"
             + " WHERE {live}";
 
+    /** For a single key, an array costs PostgreSQL and the driver more than a plain parameter. */
+    private static final String FROM_ONE =
+            " FROM {table} AS entry WHERE <<map = ?::text AND >>key = ?::{key} AND {live}";
+
     private static final String OLDER = " AND age(entry.xmin) > age(?::xid)";
 
     /** A standby's clock may be behind the primary's, so the primary decides on a row that is about to expire. */
@@ -39,6 +43,7 @@ final class EntriesReads implements Table.Reads {
     private final String values;
     private final String valuesEvenIfExpired;
     private final String withSizes;
+    private final String oneWithSize;
 
     EntriesReads(EntriesLayout layout) {
         String from = layout.map() == null ? FROM : FROM_SHARED;
@@ -47,8 +52,9 @@ final class EntriesReads implements Table.Reads {
         String query = "SELECT key, " + layout.value().asWritten("value") + from;
         this.values = layout.fill(query);
         this.valuesEvenIfExpired = layout.fill(query.replace("{live}", "value IS NOT NULL"));
-        this.withSizes = layout.fill(
-                "SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + LIFETIME + from);
+        String sizes = "SELECT key, value, " + layout.value().bytes("value") + " AS bytes" + TTL + LIFETIME;
+        this.withSizes = layout.fill(sizes + from);
+        this.oneWithSize = layout.fill(sizes + FROM_ONE);
     }
 
     @Override
@@ -68,7 +74,7 @@ final class EntriesReads implements Table.Reads {
 
     @Override
     public Sql withSizes(List<Key> keys) {
-        return query(withSizes, keys);
+        return keys.size() == 1 ? layout.withKey(Sql.of(oneWithSize), keys.get(0)) : query(withSizes, keys);
     }
 
     @Override
