@@ -104,12 +104,16 @@ record Harm(Type type, Set<String> names, long begun, long healed, long ended) {
         return losses.stream()
                 // The embedded member leaves with its client.
                 .filter(loss -> MEMBER_NAME.matcher(loss.member()).matches())
-                .filter(loss -> harms.stream()
-                        .noneMatch(harm -> harm.isOfMember()
-                                && harm.overlaps(loss.at() - Troubles.MARGIN, loss.at() + Troubles.MARGIN)))
+                .filter(loss -> harms.stream().noneMatch(harm -> harm.explains(loss)))
                 .map(loss -> loss.member() + " left the cluster at " + TimeUnit.NANOSECONDS.toSeconds(loss.at()) + " s")
                 .distinct()
                 .toList();
+    }
+
+    /** Two members go on suspecting each other after their link has healed, until the oldest member drops one of them. */
+    private boolean explains(Loss loss) {
+        long aftermath = type == Type.CUT ? 3 * Troubles.MARGIN : Troubles.MARGIN;
+        return isOfMember() && overlaps(loss.at() - aftermath, loss.at() + Troubles.MARGIN);
     }
 
     boolean strikes(String name) {

@@ -4,7 +4,6 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.Node;
 import com.hazelcast.instance.impl.NodeState;
-import com.hazelcast.internal.cluster.impl.ClusterServiceImpl;
 import com.hazelcast.internal.nio.Packet;
 import com.hazelcast.internal.server.ServerConnection;
 import com.hazelcast.spi.impl.NodeEngine;
@@ -49,11 +48,11 @@ public final class MemberLease {
     /** By then, an expelled member's partitions have been promoted, or their entries have expired. */
     private static final Duration AFTER_EXPULSION = Duration.ofSeconds(30);
 
-    private static final long TIME_TOLERANCE_MILLIS = 1_000;
     private static final Logger log = LoggerFactory.getLogger(MemberLease.class);
 
     private final Node node;
     private final LeaseClock clock = new LeaseClock(System::nanoTime, System::currentTimeMillis);
+    private final ClusterTime clusterTime = new ClusterTime();
     private volatile long heldUntil = Long.MAX_VALUE;
     private @Nullable Ledger ledger;
     private @Nullable Deadline renewal;
@@ -148,7 +147,8 @@ public final class MemberLease {
             ByteBuffer message = ByteBuffer.wrap(packet.toByteArray());
             Beat beat = Beat.of(message);
             if (message.hasRemaining()) {
-                followOldest(beat, message.getLong());
+                clusterTime.follow(
+                        node.getClusterService(), beat.from(), message.getLong(), clock.millis() - beat.echo());
             }
             long silentTicks = receive(beat);
             if (silentTicks > Ledger.FRESH_TICKS) {
@@ -158,22 +158,6 @@ public final class MemberLease {
                         silentTicks * TICK.toMillis());
             }
         };
-    }
-
-    /**
-     * Corrects the cluster's time after a wall clock has jumped. Hazelcast takes that time from the oldest member's heartbeats, but ignores
-     * all that seem old, so a member that is ahead would never hear another (5.7.0, {@code ClusterHeartbeatManager.onHeartbeat}). A beat's
-     * echo proves its age without a wall clock.
-     */
-    private void followOldest(Beat beat, long clusterTime) {
-        ClusterServiceImpl cluster = node.getClusterService();
-        if (Math.abs(cluster.getClusterTime() - clusterTime) > TIME_TOLERANCE_MILLIS
-                && clock.millis() - beat.echo() < TIME_TOLERANCE_MILLIS) {
-            Member sender = cluster.getMember(beat.from());
-            if (sender != null && sender.getAddress().equals(cluster.getMasterAddress())) {
-                cluster.getClusterClock().setMasterTime(clusterTime);
-            }
-        }
     }
 
     /** Returns the ticks of the silence that this beat ends. */

@@ -29,12 +29,12 @@ final class SteadyFailureDetector implements ClusterFailureDetector {
 
     @Override
     public boolean isAlive(Member member, long timestamp) {
-        return detector.isAlive(member, steadyMillis());
+        return detector.isAlive(member, steadyMillisAt(timestamp));
     }
 
     @Override
     public double suspicionLevel(Member member, long timestamp) {
-        return detector.suspicionLevel(member, steadyMillis());
+        return detector.suspicionLevel(member, steadyMillisAt(timestamp));
     }
 
     @Override
@@ -51,6 +51,11 @@ final class SteadyFailureDetector implements ClusterFailureDetector {
     @Override
     public void reset() {
         detector.reset();
+    }
+
+    /** Hazelcast notices its own pause only when a round of checks begins, so the whole round must judge by that moment. */
+    private long steadyMillisAt(long timestamp) {
+        return steadyMillis() - Math.max(0, clusterTime.getAsLong() - timestamp);
     }
 
     private long steadyMillis() {
