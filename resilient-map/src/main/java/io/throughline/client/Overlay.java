@@ -1,7 +1,5 @@
 package io.throughline.client;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -21,10 +19,10 @@ final class Overlay {
     /** Stands in a {@link MapKey} for all keys of a partition. */
     private record Partition(int id) {}
 
-    private final Cache<MapKey, Boolean> recent;
+    private final RecentKeys<MapKey> recent;
 
-    /** The keys that were read while they were here. Each read has a token of its own. */
-    private final Cache<MapKey, Object> reread;
+    /** The keys that were read while they were here. */
+    private final RecentKeys<MapKey> reread;
 
     private final ConcurrentMap<MapKey, Integer> evicting = new ConcurrentHashMap<>();
 
@@ -38,32 +36,26 @@ final class Overlay {
     Overlay(Duration timeToLive, ToIntFunction<Object> partitionOf) {
         this.timeToLive = timeToLive;
         this.partitionOf = partitionOf;
-        this.recent = Caffeine.newBuilder()
-                .expireAfterWrite(timeToLive)
-                .executor(Runnable::run)
-                .build();
-        this.reread = Caffeine.newBuilder()
-                .expireAfterWrite(timeToLive)
-                .executor(Runnable::run)
-                .build();
+        this.recent = new RecentKeys<>(timeToLive, System::nanoTime);
+        this.reread = new RecentKeys<>(timeToLive, System::nanoTime);
     }
 
     /** Notes a read that does not prolong the key's stay. It may have seen a write that the cache misses for one more time to live. */
     void readAgain(String map, Object key) {
-        reread.put(new MapKey(map, key), new Object());
+        reread.add(new MapKey(map, key));
     }
 
     /** Returns null if the cache may be read as it is. Otherwise the caller must evict the key first, and then run the result. */
     @Nullable
     Runnable owedEviction(String map, Object key) {
         MapKey entry = new MapKey(map, key);
-        Object read = reread.getIfPresent(entry);
-        return read == null ? null : () -> reread.asMap().remove(entry, read);
+        Long end = reread.endOf(entry);
+        return end == null ? null : () -> reread.remove(entry, end);
     }
 
     /** For one time to live from now. */
     void add(String map, Object key) {
-        recent.put(new MapKey(map, key), true);
+        recent.add(new MapKey(map, key));
     }
 
     /** Until as many evictions have ended, and for one time to live from there. */
@@ -104,7 +96,7 @@ final class Overlay {
     }
 
     private boolean has(MapKey entry) {
-        return evicting.containsKey(entry) || recent.getIfPresent(entry) != null;
+        return evicting.containsKey(entry) || recent.endOf(entry) != null;
     }
 
     /** Tells whether the key may be read from the cache, without an eviction first. */
