@@ -105,6 +105,6 @@ final class Overlay {
     }
 
     long size() {
-        return recent.estimatedSize();
+        return recent.size();
     }
 }

@@ -45,8 +45,9 @@ final class RecentKeys<K> {
         ends.asMap().remove(key, end);
     }
 
-    /** Also counts the keys whose memory has not been freed yet. */
-    long estimatedSize() {
-        return ends.estimatedSize();
+    /** Visits every key. */
+    long size() {
+        long now = nanoTime.getAsLong();
+        return ends.asMap().values().stream().filter(end -> end - now > 0).count();
     }
 }

@@ -22,7 +22,9 @@ class RecentKeysTest {
 
             millis += 4_999;
             assertThat(keys.endOf("key")).isNotNull();
+            assertThat(keys.size()).isOne();
             millis++;
+            assertThat(keys.size()).isZero();
             assertThat(keys.endOf("key")).isNull();
         }
     }
