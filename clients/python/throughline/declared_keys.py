@@ -59,7 +59,7 @@ KEYS: dict[str, dict[str, Any]] = {
     "entry-ttl": {"default": "memory", "choices": ["row", "memory"]},
     "semantics": {"default": "cache", "choices": ["plain", "cache"]},
     "management-center-writes": {"default": True},
-    "maps": {"form": "(?!__)(?=[^\\x00-\\x1f]{1,255}$)([^*]+|[^*@]*\\*[^*@]*)"},
+    "maps": {"form": "(?!__(jet|sql|mc)[._]|__ts[.])(?=[^\\x00-\\x1f]{1,255}$)([^*]+|(?!__)[^*@]*\\*[^*@]*)"},
     "maps.*.value-format": {"choices": ["text", "json", "binary", "any"]},
     "maps.*.table": {"form": "[^\\x00-\\x1f]{1,300}"},
     "maps.*.schema": {"form": "(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}"},

@@ -43,10 +43,10 @@ final class DropInGrid implements AutoCloseable {
     }
 
     /**
-     * @param more further lines of throughline.yaml
+     * @param maps further lines of the section "maps", with which throughline.yaml ends
      * @param change to each member's settings of Hazelcast
      */
-    DropInGrid(String more, Consumer<Config> change) throws IOException {
+    DropInGrid(String maps, Consumer<Config> change) throws IOException {
         String shipped = Files.readString(Path.of("../config/throughline.yaml"))
                 .replace(
                         "secrets/throughline.password",
@@ -56,7 +56,7 @@ final class DropInGrid implements AutoCloseable {
                         shards.secrets().owner().toString());
         String yaml = HOSTS.matcher(DropIn.setInTemplate(shipped))
                 .replaceAll(shard -> "$1[\"" + String.join("\", \"", shards.hosts(shard.group(2))) + "\"]");
-        Path file = Files.writeString(folder.resolve("throughline.yaml"), yaml + FOR_TESTS + more);
+        Path file = Files.writeString(folder.resolve("throughline.yaml"), yaml + maps + FOR_TESTS);
         cluster = new Cluster(DropInGrid::settings, config -> {
             change.accept(config);
             return Throughline.open(file, meters).join(config);

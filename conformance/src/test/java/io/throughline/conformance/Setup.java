@@ -143,12 +143,12 @@ record Setup(
         return choices[random.nextInt(choices.length)];
     }
 
-    /** Returns the section "maps" of throughline.yaml. */
+    /** Returns the lines for the section "maps" of throughline.yaml. */
     static String declarations() {
         return TABLES.stream()
                 .map(table -> "  %1$s-*: {schema: %1$s, key-format: %2$s, value-format: %3$s, %4$s}\n"
                         .formatted(table.schema(), table.keyFormat(), table.valueFormat(), table.settings()))
-                .collect(joining("", "maps:\n", ""));
+                .collect(joining());
     }
 
     /** Only the grid reads backups. That must change no answer, so it shows a backup that has missed a write. */

@@ -65,6 +65,7 @@ class MovingInTest {
     private static final String SETTINGS = """
             maps:
               kv: {value-format: text}
+              __library-counters: {key-format: any, value-format: any, semantics: plain, schema: counters}
               "any-*": {key-format: any, value-format: any, semantics: plain, schema: objects}
               "text-*": {value-format: text, semantics: plain, schema: texts}
             """;
@@ -289,6 +290,15 @@ class MovingInTest {
         assertThat(result.json().at("/maps/0/refused").asInt()).isEqualTo(5);
         assertThat(result.out()).contains("key-format: any", "value-format: any", "max-value-", "--ignore-expiry");
         assertThat(move(ExitCode.NO, "--map kv --ignore-expiry").out()).contains("1 added; now 2 equal, 4 refused");
+    }
+
+    @Test
+    void a_declared_map_whose_name_begins_with_two_underscores_is_copied() {
+        source.getMap("__library-counters").set("orders", 17L);
+
+        move(ExitCode.DONE, "--map __library-counters");
+
+        assertThat(client.getMap("__library-counters").get("orders")).isEqualTo(17L);
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.throughline.localpostgres.handmade.HandMadeServer;
 import io.throughline.localpostgres.internal.PortClaims;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -140,8 +139,8 @@ class SpringApplicationsIT {
                   connection-strategy: {connection-retry: {cluster-connect-timeout-millis: 30000}}
                   network: {cluster-members: ["127.0.0.1:%d"], auto-detection: {enabled: false}}
                 """.formatted(port));
-        Files.writeString(
-                file, "maps: {words: {value-format: text}, prices: {value-format: json}}\n", StandardOpenOption.APPEND);
+        String maps = "\nmaps:\n  words: {value-format: text}\n  prices: {value-format: json}\n";
+        Files.writeString(file, Files.readString(file).replace("\nmaps:\n", maps));
         return "--throughline.file=" + file;
     }
 

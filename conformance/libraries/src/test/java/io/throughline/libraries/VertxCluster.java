@@ -37,21 +37,28 @@ final class VertxCluster implements Library {
         shared.put("lasting", "value").await();
         shared.put("brief", "value", 2_000).await();
         cluster.getSyncMap("__vertx.haInfo").put("a node that will crash", "{}");
+        assertThat(nextNumber()).isEqualTo(1);
         expectEcho();
     }
 
     @Override
     public void afterIdleSeconds() {
         assertThat(shared.keys().await()).containsExactly("lasting");
+        assertThat(nextNumber()).isEqualTo(2);
         expectEcho();
     }
 
     @Override
     public void afterRestart(boolean stored) {
         assertThat(shared.entries().await()).isEqualTo(stored ? Map.of("lasting", "value") : Map.of());
+        assertThat(nextNumber()).isEqualTo(stored ? 3 : 1);
         assertThat(cluster.getSyncMap("__vertx.haInfo").keySet()).isEmpty();
         assertThat(cluster.getSyncMap("__vertx.nodeInfo").keySet()).containsExactly(cluster.getNodeId());
         expectEcho();
+    }
+
+    private long nextNumber() {
+        return vertx.sharedData().getCounter("orders").await().incrementAndGet().await();
     }
 
     private void expectEcho() {

@@ -118,11 +118,11 @@ public final class MoveIn {
     }
 
     private Optional<String> obstacle(String map, GridRows rows) {
-        if (map.startsWith("__")) {
-            return Optional.of(
-                    "the grid stores no map whose name begins with two underscores. Rename it, or leave it out with --exclude-map");
-        }
         GridMapConfig target = grid.config().map(map).orElse(null);
+        if (target == null && map.startsWith("__")) {
+            return Optional.of(
+                    "its name begins with two underscores. Declare it by that name in throughline.yaml, or leave it out with --exclude-map");
+        }
         if (target == null) {
             return Optional.of(
                     grid.config().patterns().matching(map).isPresent()

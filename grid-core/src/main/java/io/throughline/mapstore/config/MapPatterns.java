@@ -20,8 +20,8 @@ public final class MapPatterns {
     static final String NAME_RULE =
             "1 to " + MAX_NAME_BYTES + " bytes of valid Unicode, without * or control characters";
 
-    /** All of Hazelcast's own maps begin like this: those of Jet, SQL and Management Center. */
-    private static final MapPattern HAZELCASTS = MapPattern.of("__*");
+    /** Hazelcast and libraries begin their internal maps like this. Some list live nodes, and must not survive a restart. */
+    private static final MapPattern INTERNAL = MapPattern.of("__*");
 
     public static final MapPatterns NONE = new MapPatterns(List.of(), List.of());
 
@@ -38,7 +38,7 @@ public final class MapPatterns {
         this.excludedNames = Set.copyOf(
                 excluded.stream().filter(name -> !MapPattern.isPattern(name)).toList());
         this.excludedPatterns = Stream.concat(
-                        Stream.of(HAZELCASTS),
+                        Stream.of(INTERNAL),
                         excluded.stream().filter(MapPattern::isPattern).map(MapPattern::of))
                 .toList();
     }

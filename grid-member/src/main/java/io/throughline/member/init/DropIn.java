@@ -22,10 +22,12 @@ public final class DropIn {
             "Set 'undeclared-maps: store' and 'semantics: plain' at its top level yourself,"
                     + " and 'semantics: cache' for each map that it declares.";
 
-    private static final String NO_MAPS = """
-            # A map needs no declaration. Declare one to give it a table of its own that SQL can read:
-            # maps:
-            #   notes: {value-format: text}
+    private static final String MAPS = """
+            # A map needs no declaration, unless its name begins with __. Declare one to give it a table of its own that SQL can read.
+            maps:
+              # notes: {value-format: text}
+              # Vert.x keeps its counters in this map. Its other maps list live nodes and locks, and must stay in memory.
+              __vertx.map.counter: {key-format: any, value-format: any, schema: vertx_counters}
             """;
 
     private DropIn() {}
@@ -54,9 +56,9 @@ public final class DropIn {
         String samples = "(?s)# The maps that are written through\\..*?(?=\\n[\"']?security\\b|\\z)";
         return setIn(new YamlText(yaml)
                 .edit(
-                        settings -> settings.remove("maps"),
-                        text -> text.yaml().replaceFirst(samples, NO_MAPS),
-                        "Remove its maps")
+                        settings -> settings.putAll(new YamlText(MAPS).settings()),
+                        text -> text.yaml().replaceFirst(samples, MAPS),
+                        "Replace its maps with those of docs/guides/drop-in.md")
                 .withInPlaceOfComment(List.of("semantics"), "plain")
                 .yaml());
     }

@@ -45,6 +45,15 @@ class DropInTest {
     }
 
     @Test
+    void a_new_grid_stores_the_counters_of_vertx_and_not_its_nodes() throws IOException {
+        folder.state(MapChoice.DROP_IN, true);
+
+        assertThat(read().map("__vertx.map.counter").orElseThrow().isPlain()).isTrue();
+        assertThat(List.of("__vertx.nodeInfo", "__vertx.haInfo", "__vertx.map.lock"))
+                .noneMatch(read().storedMaps());
+    }
+
+    @Test
     void declared_maps_stay_caches_and_neither_option_changes_the_file_again() throws IOException {
         folder.writeHazelcastYaml(SHIPPED);
         List<String> comments = comments();

@@ -76,7 +76,7 @@ final class GridOperations extends MapOperationProviders {
                         new GridOperations(grid, service.getMapServiceContext(), beforeScan, counts, directHits));
         // On a secure grid, one user's index or query cache must not fail another's writes, even if the map is in
         // memory only.
-        Predicate<String> shared = map -> grid.security() != null && !map.startsWith("__");
+        Predicate<String> shared = map -> grid.security() != null && (!map.startsWith("__") || maps.test(map));
         GridIndexes.putInto(hooks, service.getMapServiceContext(), maps, shared, beforeScan);
         hooks.context()
                 .createRecordStores(place -> maps.test(place.map().getName()) ? GridRecordStore.create(place) : null);

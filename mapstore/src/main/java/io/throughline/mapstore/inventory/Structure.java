@@ -1,6 +1,7 @@
 package io.throughline.mapstore.inventory;
 
 import io.throughline.mapstore.config.GridMapConfig;
+import io.throughline.mapstore.config.text.Forms;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ public record Structure(
         @Nullable Calls calls) {
 
     private static final int LONGEST_SHOWN_NAME = 200;
-    private static final Pattern HAZELCASTS = Pattern.compile("__(jet|sql|mc)[._]|hz:|_hz_");
+    private static final Pattern HAZELCASTS = Pattern.compile(Forms.HAZELCASTS_MAPS + "|hz:|_hz_");
 
     /** The kinds of structure that can hold data. */
     public enum Kind {

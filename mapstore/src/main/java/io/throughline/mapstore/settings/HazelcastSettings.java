@@ -43,6 +43,7 @@ public final class HazelcastSettings {
     public static void complete(Config hazelcast, GridConfig grid) {
         hazelcast.setProperty(COMPLETED, "true");
         GivenSettings.nameEntries(hazelcast);
+        separateInternalMaps(hazelcast, grid);
         if (!MapAdditions.areMadeAtLookup(grid)) {
             grid.maps().forEach(map -> completeEntry(hazelcast, map, grid));
         }
@@ -60,6 +61,17 @@ public final class HazelcastSettings {
     /** Gives a map of the grid a Near Cache with the supported settings. To be called before {@link #complete}. */
     public static void addNearCache(Config hazelcast, String map) {
         hazelcast.setProperty(MapAdditions.NEAR_CACHE + StringPartitioningStrategy.getBaseName(map), "true");
+    }
+
+    /**
+     * Gives each declared map of a library an entry of its own. Otherwise the application's default lifetime would end its rows, or
+     * Hazelcast's own maps would get our store through a shared entry {@code __*}.
+     */
+    private static void separateInternalMaps(Config hazelcast, GridConfig grid) {
+        grid.maps().stream()
+                .map(map -> StringPartitioningStrategy.getBaseName(map.name()))
+                .filter(name -> name.startsWith(UndeclaredMapSettings.INTERNAL))
+                .forEach(name -> hazelcast.getMapConfigs().putIfAbsent(name, GivenSettings.blank(name)));
     }
 
     private static void completeEntry(Config hazelcast, GridMapConfig map, GridConfig grid) {

@@ -73,6 +73,7 @@ class ConfiguredMapsTest {
 
     private static final String MAPS = """
               "cached-*": {value-format: text}
+              __library.counters: {key-format: any, value-format: any, semantics: plain, schema: counters}
               named-bounded: {value-format: text, semantics: plain}
               "*": {key-format: any, value-format: any, semantics: plain, schema: app, max-value-bytes: 1000}
             excluded-maps: [scratch]
@@ -187,6 +188,8 @@ class ConfiguredMapsTest {
         "cached-silent, true, 5",
         "cached-short, true, 3",
         "scratch, false, 3600",
+        "__library.counters, true, 0",
+        "__library.nodes, false, 3600",
         "__mc.config, false, 3600",
         "bounded, false, 0",
         "bounded@eu, false, 0",

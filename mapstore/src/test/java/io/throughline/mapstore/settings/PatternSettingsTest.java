@@ -108,6 +108,28 @@ class PatternSettingsTest {
                 .hasMessageContaining("map.carts.map-store names another store");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "*", "__*", "__counters"})
+    void a_librarys_map_takes_a_lifetime_only_from_the_entry_with_its_name(String name) throws IOException {
+        GridConfig grid = grid(DROP_IN + "maps: {__counters: {value-format: text}}\n");
+
+        Config hazelcast = started(new Config().addMapConfig(entry(name)), grid);
+
+        assertThat(hazelcast.findMapConfig("__counters").getTimeToLiveSeconds())
+                .isEqualTo(name.equals("__counters") ? 3 : 0);
+    }
+
+    @Test
+    void hazelcasts_own_maps_do_not_get_the_store_of_a_librarys_map() throws IOException {
+        GridConfig grid = grid("maps: {__counters: {value-format: text}}\n");
+
+        Config hazelcast = started(new Config().addMapConfig(new MapConfig("__*")), grid);
+
+        assertThat(List.of("__counters", "__mc.config"))
+                .filteredOn(map -> GivenSettings.hasOurStore(hazelcast.findMapConfig(map)))
+                .containsExactly("__counters");
+    }
+
     @Test
     void the_overlay_must_outlast_the_copy_of_a_plain_map() throws IOException {
         GridConfig grid = grid(DROP_IN + "fallback: {overlay: 2s}\n");

@@ -445,7 +445,7 @@ final class Keys {
     private static final Block STRUCTURE = new Block("structure", "");
     static final Named STRUCTURES = SECURITY.add(new Named(
             "structures",
-            Forms.MAP_OR_PATTERN,
+            Forms.STRUCTURE_OR_PATTERN,
             STRUCTURE,
             "The rights for structures that have no table, by name or pattern. All entries that match apply."));
     static final Texts READERS = STRUCTURE.add(new Texts("read", "PostgreSQL roles", "Who may read the structure."));

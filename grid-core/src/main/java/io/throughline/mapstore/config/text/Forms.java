@@ -14,14 +14,23 @@ public final class Forms {
             "(?!pg_|(?:throughline|public|information_schema)$)[a-z_][a-z0-9_]{0,62}",
             "1 to 63 lower-case letters, digits and underscores, not starting with a digit or pg_,"
                     + " and not throughline, public or information_schema");
+
+    /** How the names of the maps of Jet, SQL, Management Center and tiered storage begin (Hazelcast's {@code ProxyRegistry}). */
+    public static final String HAZELCASTS_MAPS = "__(jet|sql|mc)[._]|__ts[.]";
+
     public static final Form MAP = Form.of(
-            "(?!__)[^*\\x00-\\x1f]{1,255}",
-            "one Hazelcast map's name, without wildcards; names starting with __ are Hazelcast's own");
+            "(?!" + HAZELCASTS_MAPS + ")[^*\\x00-\\x1f]{1,255}",
+            "one Hazelcast map's name, without wildcards; __jet, __sql, __mc and __ts begin Hazelcast's own names");
 
     /** Hazelcast knows one wildcard in a pattern, and cuts a map's name off at an @ before it compares. */
     public static final Form MAP_OR_PATTERN = Form.of(
+            "(?!" + HAZELCASTS_MAPS + ")(?=[^\\x00-\\x1f]{1,255}$)([^*]+|(?!__)[^*@]*\\*[^*@]*)",
+            "a Hazelcast map's name, or a pattern with one * and no @ that does not start with __;"
+                    + " __jet, __sql, __mc and __ts begin Hazelcast's own names");
+
+    public static final Form STRUCTURE_OR_PATTERN = Form.of(
             "(?!__)(?=[^\\x00-\\x1f]{1,255}$)([^*]+|[^*@]*\\*[^*@]*)",
-            "a Hazelcast map's name, or a pattern with one * and no @; names starting with __ are Hazelcast's own");
+            "a structure's name, or a pattern with one * and no @; names starting with __ are for administrators");
 
     public static final Form FILE = Form.of("[^\\x00]+", "the path of a file, relative to this one");
 

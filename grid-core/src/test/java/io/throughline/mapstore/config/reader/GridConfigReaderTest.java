@@ -287,8 +287,8 @@ class GridConfigReaderTest {
                 "line 5, database.password: unknown key; did you mean password-env? known here: name, user,"
                         + " password-file, password-env",
                 "line 7, maps.kv.value-format: is \"xml\"; expected: text, json, binary, any",
-                "line 8, maps.**: this name is \"**\"; expected: a Hazelcast map's name, or a pattern with one * and no @; names"
-                        + " starting with __ are Hazelcast's own",
+                "line 8, maps.**: this name is \"**\"; expected: a Hazelcast map's name, or a pattern with one * and no @ that"
+                        + " does not start with __; __jet, __sql, __mc and __ts begin Hazelcast's own names",
                 "line 9, maps.hot.refresh-ahead: is 80 where a number from 0.5 to 0.95 is expected: the share of its time to"
                         + " live after which an entry that is read is loaded anew; leave it out to have none");
     }
@@ -511,7 +511,7 @@ class GridConfigReaderTest {
         assertThat(config.missing("orders")).endsWith("\"orders\": {value-format: text}");
         assertThat(config.missing("shop-*"))
                 .endsWith("Its name can't be there: it is \"shop-*\"; expected: one Hazelcast"
-                        + " map's name, without wildcards; names starting with __ are Hazelcast's own");
+                        + " map's name, without wildcards; __jet, __sql, __mc and __ts begin Hazelcast's own names");
     }
 
     @Test

@@ -29,6 +29,7 @@ class MapPatternsTest {
               "*ds": {value-format: text, schema: records}
               orders-old: {value-format: text, schema: old}
               tmp-kept: {value-format: text, schema: kept}
+              __library.kept: {value-format: text}
             undeclared-maps: store
             excluded-maps: [sessions, "tmp-*"]
             """;
@@ -57,6 +58,8 @@ class MapPatternsTest {
         "tmp-1,",
         "sessions,",
         "sessions@eu,",
+        "__library.kept, __library_kept",
+        "__library.other,",
         "__jet.records,",
         "__mc.anything,",
         "orders-*,",
@@ -100,7 +103,9 @@ class MapPatternsTest {
             value = {
                 "  'a*b*': {value-format: text}|a pattern with one * and no @",
                 "  'a@*': {value-format: text}|a pattern with one * and no @",
-                "  '__*': {value-format: text}|names starting with __ are Hazelcast's own",
+                "  '__*': {value-format: text}|does not start with __",
+                "  '__vertx.*': {value-format: text}|does not start with __",
+                "  __jet.records: {value-format: text}|Hazelcast's own names",
                 "  '1*': {value-format: text}|maps.1*.schema: is missing",
                 "  'a*': {value-format: text, schema: kv}|the schema of map kv already",
                 "  'a*': {value-format: text, initial-load: all}|initial-load: is not supported for a pattern",

@@ -172,7 +172,8 @@ class SettingsSchemaTest {
                 "a: {value-format: text, initial-load: eager}",
                 "'a**': {value-format: text, schema: a}",
                 "'a@*': {value-format: text, schema: a}",
-                "__a: {value-format: text, schema: a}",
+                "__sql.a: {value-format: text, schema: a}",
+                "'__a*': {value-format: text, schema: a}",
             })
     void both_refuse_the_map(String map) {
         String yaml = SettingsFolder.SHORTEST + "  " + map + "\n";
