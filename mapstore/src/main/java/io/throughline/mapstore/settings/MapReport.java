@@ -120,7 +120,9 @@ public final class MapReport {
                 "The grid's majority replaces the split-brain protection " + protection + ".");
         note.accept(
                 entry.getEventJournalConfig().isEnabled(),
-                "The event journal is not stored, and also records entries that enter and leave memory.");
+                plain
+                        ? "The event journal is off, so Sources.mapJournal is refused. Use a listener, or keep the map in memory."
+                        : "The event journal is not stored, and also records entries that enter and leave memory.");
         note.accept(entry.getWanReplicationRef() != null, "WAN replication sees memory, and not the table.");
         note.accept(
                 !declaration.hasSerializedKeys() && MapSettings.hasStrategy(entry),

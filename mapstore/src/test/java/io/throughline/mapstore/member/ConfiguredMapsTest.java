@@ -12,6 +12,7 @@ import com.example.shop.Settings;
 import com.hazelcast.config.CacheDeserializedValues;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.EntryListenerConfig;
+import com.hazelcast.config.EventJournalConfig;
 import com.hazelcast.config.EvictionPolicy;
 import com.hazelcast.config.InMemoryFormat;
 import com.hazelcast.config.IndexConfig;
@@ -22,6 +23,7 @@ import com.hazelcast.config.NearCacheConfig;
 import com.hazelcast.config.PartitioningStrategyConfig;
 import com.hazelcast.config.QueueConfig;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.internal.journal.EventJournalReader;
 import com.hazelcast.map.EntryProcessor;
 import com.hazelcast.map.IMap;
 import com.hazelcast.map.MapStoreAdapter;
@@ -110,6 +112,8 @@ class ConfiguredMapsTest {
                 .addMapConfig(new MapConfig("*-short").setTimeToLiveSeconds(3))
                 .addMapConfig(new MapConfig("cached-silent"))
                 .addMapConfig(indexed())
+                .addMapConfig(
+                        new MapConfig("*-journal").setEventJournalConfig(new EventJournalConfig().setEnabled(true)))
                 .addMapConfig(bounded("bounded"))
                 .addMapConfig(bounded("named-bounded"))
                 .addMapConfig(new MapConfig("own").setMapStoreConfig(storeInto(ownStore)))
@@ -227,6 +231,24 @@ class ConfiguredMapsTest {
                 .singleElement()
                 .asString()
                 .contains("a time to live of 7200 s");
+    }
+
+    @Test
+    void the_event_journal_of_a_plain_map_is_refused_and_that_of_a_cache_map_is_not() {
+        for (HazelcastInstance caller : List.of(member, client)) {
+            assertThatThrownBy(() -> subscribeToJournal(caller, "plain-journal"))
+                    .hasMessageContaining("Cannot subscribe to event journal");
+            subscribeToJournal(caller, "cached-journal");
+        }
+        awaitLine("Sources.mapJournal is refused");
+    }
+
+    /** This is the first call of {@code Sources.mapJournal}. */
+    private static void subscribeToJournal(HazelcastInstance caller, String map) {
+        ((EventJournalReader<?>) caller.getMap(map))
+                .subscribeToEventJournal(0)
+                .toCompletableFuture()
+                .join();
     }
 
     @Test
